@@ -95,6 +95,7 @@ class KubernetesWordsTest {
         "diff k8s-drain k8s-drain|is a shipped scenario",
         "serve --control-planes 0|--control-planes must be from 1",
         "serve --control-planes 1 --publish|needs published ports",
+        "serve --lesson quorum-loss --static-pods|omit --static-pods",
         "serve k8s-drain --workers 1|defines its nodes",
         "kubernetes|serve --orchestrator kubernetes",
         "get pods|swarmsim kubectl get pods"

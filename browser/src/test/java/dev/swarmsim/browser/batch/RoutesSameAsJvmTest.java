@@ -117,6 +117,8 @@ class RoutesSameAsJvmTest {
           swarm      => systemctl stop docker; tar czf b /var/lib/docker/swarm; rm -r /var/lib/docker/swarm; tar xf b -C /; systemctl start docker; docker info
           swarm      => docker service create -q -p 80:80 nginx; curl -s w1 | base64; ssh w1 date +%F; ls -l /tmp; echo $RANDOM; help
           kubernetes => kubectl run a --image nginx; kubectl wait pod/a --for condition=Ready; kubectl describe ns; kubectl events; kubectl api-resources
+          kubernetes&static-pods=true => cd /etc/kubernetes; sed -i s/bind-address/bind/ manifests/kube-scheduler.yaml; sleep 20; crictl ps -a; crictl logs $(crictl ps -ql); journalctl -u kubelet --since '1 min ago'; ps aux; curl -k https://localhost:6443/livez; explain etcd
+          kubernetes&static-pods=true => cd /etc/kubernetes/pki/etcd; kubectl exec -n kube-system etcd-cp1 -- etcdctl --cacert $PWD/ca.crt --cert $PWD/server.crt --key $PWD/server.key snapshot save /var/lib/etcd/s; etcdutl snapshot restore /var/lib/etcd/s; cp -a /var/lib/etcd /tmp; kubeadm token create --print-join-command; kubectl describe pod -n kube-system etcd-cp1
           """)
   void linesOfTheTerminalRunAndAreSharedAlike(String orchestrator, String line) {
     open("POST swarms?managers=1&workers=1&orchestrator=" + orchestrator);

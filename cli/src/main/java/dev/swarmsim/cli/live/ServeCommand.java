@@ -51,6 +51,7 @@ import picocli.CommandLine.Spec;
       "  swarmsim serve  3 managers, 2 workers, from port 2375",
       "  swarmsim serve --managers 5 --workers 20  a larger swarm",
       "  swarmsim serve --orchestrator kubernetes  3 control planes, 2 workers",
+      "  swarmsim serve --static-pods  the same, as kubeadm installs it",
       "  swarmsim serve --control-planes 1  a smaller Kubernetes",
       "  swarmsim serve k8s-drain --kubeconfig sim.config  a scenario's cluster",
       "  swarmsim serve --nodes 3  3 Engines, for docker swarm init",

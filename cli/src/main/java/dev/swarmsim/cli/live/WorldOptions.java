@@ -114,6 +114,13 @@ final class WorldOptions {
       description = "For Kubernetes: give no address to a service of the type LoadBalancer.")
   private boolean noCloud;
 
+  @Option(
+      names = "--static-pods",
+      description =
+          "Kubernetes as kubeadm installs it: the kubelets run the control plane from"
+              + " /etc/kubernetes/manifests.")
+  private boolean staticPods;
+
   /** Reads the lesson of {@code --lesson}, if there is one. */
   Optional<LessonScript> lesson(ScenarioParser reader) throws ScenarioException {
     return lesson.isPresent()
@@ -159,7 +166,10 @@ final class WorldOptions {
     } else if (!(pace >= 0 && pace <= 10_000)) {
       throw error("--speed must be from 0 to 10000");
     }
-    ScenarioSpec scenario = withOrchestrator(scenario(reader));
+    if (staticPods && lesson.isPresent()) {
+      throw error("the lesson defines its cluster; omit --static-pods");
+    }
+    ScenarioSpec scenario = withStaticPods(withOrchestrator(scenario(reader)));
     return Session.fresh(
         new SessionHeader(
             seed.orElseGet(scenario::seed),
@@ -177,10 +187,28 @@ final class WorldOptions {
         scenario);
   }
 
+  private ScenarioSpec withStaticPods(ScenarioSpec scenario) {
+    if (!staticPods || scenario.cluster().staticPods()) {
+      return scenario;
+    }
+    scenario.orchestrator().require(Capability.ETCD_TOOLS, "--static-pods");
+    ClusterLayout cluster = scenario.cluster().withStaticPods(true);
+    cluster
+        .problem()
+        .ifPresent(
+            problem -> {
+              throw error(problem);
+            });
+    return scenario.but().cluster(cluster).build();
+  }
+
   private ScenarioSpec withOrchestrator(ScenarioSpec scenario) {
     OrchestratorProfile chosen =
         orchestrator
-            .or(() -> controlPlanes.map(count -> "kubernetes"))
+            .or(
+                () ->
+                    Optional.of("kubernetes")
+                        .filter(name -> controlPlanes.isPresent() || staticPods))
             .map(
                 name ->
                     Orchestrators.named(name)

@@ -17,6 +17,12 @@ public record ApiUser(String user, List<String> groups) {
   public static final ApiUser ADMIN =
       new ApiUser("kubernetes-admin", List.of(MASTERS, AUTHENTICATED));
 
+  /**
+   * The same user as kubeadm's {@code admin.conf} has it, whose permissions come from a binding.
+   */
+  public static final ApiUser KUBEADM_ADMIN =
+      new ApiUser(ADMIN.user(), List.of("kubeadm:cluster-admins", AUTHENTICATED));
+
   public ApiUser {
     groups = List.copyOf(groups);
   }

@@ -86,6 +86,11 @@ public record Authorizer(ObjectCache objects) {
     return missing.isEmpty() ? "" : "RBAC: " + (missing.size() == 1 ? missing.getFirst() : missing);
   }
 
+  /** Returns the error of a server that knows no role of a user. */
+  public static ApiError withoutRoles(String user, Access access) {
+    return access.forbidden("User \"" + user + "\" cannot " + access);
+  }
+
   /** Throws an {@link ApiError} unless a user has a permission. */
   public void require(ApiUser identity, Access access) {
     if (!allows(identity, access)) {

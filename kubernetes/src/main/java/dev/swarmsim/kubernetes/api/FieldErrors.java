@@ -68,6 +68,13 @@ public final class FieldErrors {
     return causes.isEmpty();
   }
 
+  /** Returns the errors in one line. */
+  public String summary() {
+    return causes.stream()
+        .map(cause -> cause.text("field") + ": " + cause.text("message"))
+        .collect(Collectors.joining(", ", "[", "]"));
+  }
+
   /** Requires one of some values. */
   public void oneOf(String field, Object value, List<?> supported) {
     if (!supported.contains(value)) {

@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.control.Notice;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.object.TreeJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -71,6 +72,18 @@ record ContainerContext(KubeletContext kubelet, Owner owner, boolean init, int i
 
   void warn(String reason, String message) {
     record(Notice.warning(pod(), reason, message));
+  }
+
+  /** Writes to the kubelet's log why the container does not start. */
+  void log(StartProblem problem) {
+    String error =
+        "failed to \"StartContainer\" for \"%s\" with %s: %s"
+            .formatted(name(), problem.reason(), TreeJson.of(problem.message()));
+    runtime()
+        .log(
+            "pod_workers.go:1324",
+            "\"Error syncing pod, skipping\" err=%s pod=\"%s\" podUID=\"%s\""
+                .formatted(TreeJson.of(error), pod().key(), pod().uid()));
   }
 
   private void record(Notice notice) {

@@ -185,14 +185,17 @@ final class ContainerWorker implements ContainerStart.Listener {
       return false;
     }
     String pod = container.podInMessages();
-    if (waitedNanos >= SHOWS_EXIT_NANOS) {
-      problem =
-          Optional.of(
-              new StartProblem(
-                  "CrashLoopBackOff",
-                  "back-off %s restarting failed container=%s pod=%s"
-                      .formatted(Times.duration(backoff.nanos()), name, pod)));
+    var waits =
+        new StartProblem(
+            "CrashLoopBackOff",
+            "back-off %s restarting failed container=%s pod=%s"
+                .formatted(Times.duration(backoff.nanos()), name, pod));
+    // Each write to a mirror pod causes another sync, so a static pod does not wait for the retry.
+    if (waitedNanos >= SHOWS_EXIT_NANOS
+        || container.pod().annotations().get(StaticManifest.SOURCE) != null) {
+      problem = Optional.of(waits);
     }
+    container.log(waits);
     container.warn("BackOff", "Back-off restarting failed container " + name + " in pod " + pod);
     failed = true;
     container.owner().retryLater();
@@ -242,6 +245,7 @@ final class ContainerWorker implements ContainerStart.Listener {
 
   @Override
   public void failed(StartProblem cause) {
+    container.log(cause);
     problem = Optional.of(cause);
     failed = true;
     container.owner().retryLater();

@@ -12,6 +12,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.proxy.ServiceRoutes;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -35,6 +36,7 @@ public final class Kubelet {
   private final MemoryEviction eviction;
   private final Map<String, PodWorker> workers = new LinkedHashMap<>();
   private final Set<ApiKind> listed = EnumSet.noneOf(ApiKind.class);
+  private Optional<StaticPods> statics = Optional.empty();
   private boolean started;
 
   /**
@@ -69,7 +71,11 @@ public final class Kubelet {
     this.deferred = new DeferredPods(context);
     this.eviction = new MemoryEviction(context, reporter, this::unfinished);
     runtime.onMemoryChange(eviction::measureSoon);
-    runtime.onExit(uid -> Optional.ofNullable(workers.get(uid)).ifPresent(PodWorker::sync));
+    runtime.onExit(
+        uid ->
+            Optional.ofNullable(workers.get(uid))
+                .or(() -> statics.flatMap(own -> own.worker(uid)))
+                .ifPresent(PodWorker::sync));
     watch(
         ObjectFilter.where(ApiKind.NODE, "metadata.name", node.name()),
         change -> {
@@ -90,6 +96,18 @@ public final class Kubelet {
     } else {
       watchPolicies(filter);
     }
+  }
+
+  /**
+   * Begins to run static pods. Call it right after the constructor.
+   *
+   * @param first those that the manifests have now; see {@link StaticManifest}
+   * @return the receiver of all static pods, whenever they change
+   */
+  public Consumer<Collection<Tree>> runStaticPods(Collection<Tree> first) {
+    var own = new StaticPods(context, disks, reporter::current, first);
+    statics = Optional.of(own);
+    return own::update;
   }
 
   /** Does the work of a network plugin's agent, which needs the labels of every pod. */
@@ -127,9 +145,17 @@ public final class Kubelet {
       started = true;
       context.objects().all(ApiKind.POD).stream()
           .sorted(Comparator.comparing(pod -> pod.text("metadata.creationTimestamp")))
+          .filter(pod -> !isMirror(pod))
           .forEach(this::run);
+      statics.ifPresent(
+          own ->
+              own.listed(
+                  context.objects().all(ApiKind.POD).stream().filter(this::isMirror).toList()));
       context.runtime().pods().stream()
-          .filter(uid -> !workers.containsKey(uid))
+          .filter(
+              uid ->
+                  !workers.containsKey(uid)
+                      && !(statics.isPresent() && StaticManifest.isStatic(uid)))
           .forEach(context.runtime()::removePod);
       disks.start();
       eviction.measureSoon();
@@ -137,12 +163,18 @@ public final class Kubelet {
   }
 
   private void podChanged(CacheChange change) {
-    if (started && !change.after().isEmpty()) {
+    if (started && isMirror(change.object())) {
+      statics.orElseThrow().mirrorChanged(change.object().key(), change.after());
+    } else if (started && !change.after().isEmpty()) {
       run(change.after());
     } else if (started) {
       Optional.ofNullable(workers.remove(change.before().uid()))
           .ifPresent(worker -> deferred.whenStarted(worker, worker::removed));
     }
+  }
+
+  private boolean isMirror(Tree pod) {
+    return statics.isPresent() && Pods.isMirror(pod) && !context.runtime().isImported(pod.uid());
   }
 
   /** A new kubelet admits every pod again, even one that runs. */

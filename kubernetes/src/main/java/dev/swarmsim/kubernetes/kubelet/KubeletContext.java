@@ -31,6 +31,12 @@ record KubeletContext(
     return result.code() == 503 ? timers.routine() : timers;
   }
 
+  /** Returns the same context with another connection to the API. */
+  KubeletContext with(ApiClient other) {
+    return new KubeletContext(
+        node, address, other, timers, random, runtime, events, objects, rootCertificates);
+  }
+
   /** Returns the node's object; empty if it is not registered. */
   Tree self() {
     return objects.find(ApiKind.NODE, "", node).orElse(Tree.EMPTY);

@@ -58,7 +58,7 @@ record NodeAdmission(Tree node, List<PodWorker> others, boolean memoryPressure) 
     return others.stream().anyMatch(other -> port.isTakenBy(other.pod()));
   }
 
-  private Optional<PodFailure> shortage(Tree pod) {
+  Optional<PodFailure> shortage(Tree pod) {
     SortedMap<String, Quantity> requests = Pods.resources(pod, "requests");
     // An extended resource that the node does not list is taken to be the cluster's.
     Stream<String> extended =

@@ -213,6 +213,21 @@ public interface PodRuntime {
     return false;
   }
 
+  /** Returns whether a pod is from an imported cluster, and so has no manifest on the node. */
+  default boolean isImported(String uid) {
+    return false;
+  }
+
+  /** Notes for observers which object of the API shows a static pod. */
+  default void setMirror(String uid, String mirrorUid) {}
+
+  /**
+   * Adds an error to the kubelet's own log.
+   *
+   * @param source the file and line in Kubernetes that the log names
+   */
+  default void log(String source, String text) {}
+
   /** Ends the rest of all probes. */
   default void wakeProbes() {}
 

@@ -169,15 +169,21 @@ final class PodWorker implements ContainerContext.Owner {
 
   /** Called when the pod is gone from the API, even if its containers still run. */
   void removed() {
+    removed(0, () -> {});
+  }
+
+  /** Stops the containers with a grace period, removes them, and then calls back. */
+  void removed(long graceSeconds, Runnable done) {
     removed = true;
     pod =
         pod.with("metadata.deletionTimestamp", startTime)
-            .with("metadata.deletionGracePeriodSeconds", 0);
+            .with("metadata.deletionGracePeriodSeconds", graceSeconds);
     sync();
     if (containers.stream().anyMatch(ContainerWorker::isAlive)) {
-      context.timers().after(Times.SECOND, this::removed);
+      context.timers().after(Times.SECOND, () -> removed(graceSeconds, done));
     } else {
       context.runtime().removePod(pod.uid());
+      done.run();
     }
   }
 

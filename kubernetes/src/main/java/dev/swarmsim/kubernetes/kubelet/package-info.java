@@ -12,9 +12,11 @@
  *       PodStatuses} computes its status, and {@link PodReporter} writes it.
  *   <li>A container: {@link ContainerWorker} decides, and {@link ImagePuller}, {@link
  *       ContainerStart}, {@link Prober} and {@link ContainerStop} take the steps.
+ *   <li>Static pods: {@link StaticManifest} reads one, and {@link StaticPod} runs it and keeps its
+ *       mirror pod. {@link StaticPods} has them all.
  * </ul>
  *
- * <p>Containers are reached only through {@link PodRuntime}. There are no static pods, and no
- * evictions for lack of disk. Internal: not a supported API.
+ * <p>Containers are reached only through {@link PodRuntime}. There are no evictions for lack of
+ * disk. Internal: not a supported API.
  */
 package dev.swarmsim.kubernetes.kubelet;

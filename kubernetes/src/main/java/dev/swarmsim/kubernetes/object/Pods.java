@@ -10,7 +10,15 @@ import java.util.stream.Stream;
 
 /** Facts about a pod. */
 public final class Pods {
+  /** The annotation of a mirror pod. Its value is the uid of the static pod. */
+  public static final String MIRROR = "kubernetes.io/config.mirror";
+
   private Pods() {}
+
+  /** Returns whether a pod only shows a static pod, which a kubelet runs from a file. */
+  public static boolean isMirror(Tree pod) {
+    return pod.annotations().get(MIRROR) != null;
+  }
 
   public static String node(Tree pod) {
     return pod.text("spec.nodeName");

@@ -92,7 +92,7 @@ public final class PodAdmission implements KindRules {
       throw forbidden(
           given, "swarmsim holds at most %d pods in a cluster of this size".formatted(limit));
     }
-    Tree pod = withPriority(withAccount(given, context), context);
+    Tree pod = withPriority(Pods.isMirror(given) ? given : withAccount(given, context), context);
     pod =
         withAppArmor(withLabelKeys(RuntimeClasses.applied(withTolerations(pod), context)))
             .put("status", Tree.of("phase", "Pending", "qosClass", qualityOfService(pod)));

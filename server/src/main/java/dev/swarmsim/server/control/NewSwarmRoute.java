@@ -7,6 +7,7 @@ import dev.swarmsim.server.page.DiagramFeed;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -48,7 +49,8 @@ final class NewSwarmRoute implements HttpHandler {
         scenario(
             orchestrator(request),
             count(request, "managers", 1, MAX_MANAGERS),
-            count(request, "workers", 0, MAX_WORKERS));
+            count(request, "workers", 0, MAX_WORKERS),
+            request.parameter("static-pods").orElse("false"));
     Branches branches = served.branches();
     branches.all().stream()
         .filter(
@@ -71,12 +73,19 @@ final class NewSwarmRoute implements HttpHandler {
     return "New " + orchestrator.words().cluster();
   }
 
-  private ScenarioSpec scenario(OrchestratorProfile orchestrator, int managers, int workers) {
+  private ScenarioSpec scenario(
+      OrchestratorProfile orchestrator, int managers, int workers, String staticPods) {
+    if (!staticPods.matches("true|false")) {
+      throw new IllegalArgumentException(
+          "\"static-pods\" must be true or false, not \"%s\"".formatted(staticPods));
+    } else if (staticPods.equals("true")) {
+      orchestrator.require(Capability.ETCD_TOOLS, "\"static-pods\"");
+    }
     try {
       return reader.read(
           label(orchestrator),
-          "{scenario: 1, name: new-swarm, seed: %s, cluster: {orchestrator: %s, managers: %s, workers: %s}}"
-              .formatted(served.header().seed(), orchestrator, managers, workers));
+          "{scenario: 1, name: new-swarm, seed: %s, cluster: {orchestrator: %s, managers: %s, workers: %s, static-pods: %s}}"
+              .formatted(served.header().seed(), orchestrator, managers, workers, staticPods));
     } catch (ScenarioException invalid) {
       throw new IllegalStateException("cannot read the scenario of a new swarm", invalid);
     }

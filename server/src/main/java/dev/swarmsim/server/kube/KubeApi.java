@@ -24,6 +24,7 @@ import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -112,6 +113,11 @@ public final class KubeApi implements HttpHandler {
     }
     if (HEALTH.matcher(http.path()).matches()) {
       checkHealth(process, server, http.path(), response);
+      return;
+    }
+    if (process.forbidsAdmin() && RESOURCE.matcher(http.path()).matches()) {
+      // No role is known, so each check of a permission fails.
+      routeAs(new ApiUser(ApiUser.ADMIN.user(), List.of()), process, server, http, response);
       return;
     }
     if (server.cache().revision() == 0 && http.path().matches("/(apis|openapi)\\b.*")) {

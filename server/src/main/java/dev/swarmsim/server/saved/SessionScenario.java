@@ -296,7 +296,8 @@ public final class SessionScenario implements Journal {
     if (!withSecrets && cluster.imported().isPresent()) {
       cluster =
           ClusterLayout.of(cluster.imported().get().withoutValues(UUID.randomUUID().toString()))
-              .withSpares(cluster.spares());
+              .withSpares(cluster.spares())
+              .withStaticPods(cluster.staticPods());
     }
     return ScenarioSpec.on(cluster, "experiment")
         .seed(world.header().seed())

@@ -50,7 +50,7 @@ final class WordWrap {
     for (String part : BEFORE_OPTION.splitAsStream(command).toList()) {
       if (line.isEmpty()) {
         line = part;
-      } else if (line.length() + 1 + part.length() > width - 2) {
+      } else if (line.length() + 1 + part.length() > width - 2 && !endsInQuotes(line)) {
         lines.add(line + " \\");
         line = " ".repeat(hang) + part;
       } else {
@@ -59,6 +59,11 @@ final class WordWrap {
     }
     lines.add(line);
     return List.copyOf(lines);
+  }
+
+  /** Between single quotes, a backslash does not continue the line. */
+  private static boolean endsInQuotes(String line) {
+    return line.chars().filter(c -> c == '\'').count() % 2 == 1;
   }
 
   private static int leadingBlanks(String text) {

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.cluster;
 
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
+
 /**
  * A command of a step that has exited.
  *
@@ -16,8 +18,8 @@ public record CommandEnd(
     String arguments,
     int exitCode,
     String output) {
-  /** Returns the whole line. */
+  /** Returns the whole line, as it would be typed. */
   public String line() {
-    return program + " " + arguments;
+    return program.equals(ScenarioCatalogue.SHELL) ? arguments : program + " " + arguments;
   }
 }

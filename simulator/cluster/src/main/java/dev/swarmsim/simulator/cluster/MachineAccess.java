@@ -11,4 +11,7 @@ import java.util.Optional;
  * @param network as a process outside of any container sees it
  */
 public record MachineAccess(
-    HostFiles files, ContainerNetwork network, Optional<StateDirectory> state) {}
+    HostFiles files,
+    ContainerNetwork network,
+    Optional<StateDirectory> state,
+    Optional<MachineSystem> system) {}

@@ -45,7 +45,11 @@ final class CopyStart implements Bootstrap {
           .map(
               node ->
                   new ImportedNode(
-                      node, store.podsOn(name), file.programs(), scripted, store.dateNanos()))
+                      node,
+                      store.podsOn(name).stream().filter(pod -> !software.isPlanePod(pod)).toList(),
+                      file.programs(),
+                      scripted,
+                      store.dateNanos()))
           .ifPresent(
               node -> {
                 nodes.put(name, node);
@@ -72,6 +76,7 @@ final class CopyStart implements Bootstrap {
         .entrySet()
         .removeIf(node -> node.getValue().hasStarted(software.node(node.getKey()).host()));
     if (nodes.isEmpty()
+        && software.arePlanePodsReady()
         && Stream.of(KubeNode.CONTROLLER_MANAGER, KubeNode.SCHEDULER)
             .allMatch(program -> software.leaderOf(program).isPresent())) {
       formed.complete(null);

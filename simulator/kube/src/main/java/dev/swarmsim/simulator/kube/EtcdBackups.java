@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube;
 
 import dev.swarmsim.simulator.kube.etcd.DatabaseCopy;
 import dev.swarmsim.simulator.kube.etcd.EtcdException;
+import dev.swarmsim.simulator.kube.etcd.EtcdFiles;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.machine.FaultEffect;
@@ -50,7 +51,20 @@ record EtcdBackups(KubeSoftware cluster) {
   void restore(String machine, String name, Injection injection) {
     try {
       requireAccess(machine);
-      DatabaseCopy copy = cluster.etcd().snapshots().find(name).orElseThrow(() -> missing(name));
+      DatabaseCopy copy =
+          cluster
+              .etcd()
+              .snapshots()
+              .find(name)
+              .or(
+                  () ->
+                      cluster
+                          .etcd()
+                          .pod(machine)
+                          .files()
+                          .flatMap(files -> files.database(name))
+                          .map(EtcdFiles.Database::copy))
+              .orElseThrow(() -> missing(name));
       KubeNode node = cluster.node(machine);
       EtcdPod pod = node.etcdPod();
       String directory = EtcdFlags.DEFAULT_DATA_DIR + "-restored-" + cluster.etcd().nextNumber();

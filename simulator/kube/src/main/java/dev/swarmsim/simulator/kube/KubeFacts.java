@@ -255,6 +255,7 @@ final class KubeFacts extends KeptFacts {
     return (int)
         names(node)
             .flatMap(name -> host(name).sandboxes().stream())
+            .filter(one -> service.isPresent() || !one.isOfPlane())
             .filter(one -> PodHost.belongs(one.pod(), service.orElse("")) && one.runs())
             .count();
   }

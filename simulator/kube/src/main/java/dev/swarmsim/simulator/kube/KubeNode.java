@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.kube;
 import dev.swarmsim.kubernetes.apiserver.ImportedObjects;
 import dev.swarmsim.kubernetes.control.Controller;
 import dev.swarmsim.kubernetes.controller.ControllerTable;
-import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.scheduling.PodScheduler;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.Effect;
@@ -13,8 +12,10 @@ import dev.swarmsim.simulator.kube.etcd.EtcdGroups;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.kube.node.KubeletProcess;
 import dev.swarmsim.simulator.kube.node.PlainEngine;
+import dev.swarmsim.simulator.kube.node.PlaneStreams;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.plane.ElectedProcess;
@@ -46,21 +47,6 @@ public final class KubeNode implements NodeSoftware {
   public static final String CONTROLLER_MANAGER = "kube-controller-manager";
   public static final String SCHEDULER = "kube-scheduler";
 
-  /**
-   * The time from the restart of a program until it serves, as measured on a real control plane. A
-   * new cluster does without it, since nothing can be observed before it has formed.
-   */
-  private static final Map<String, Long> START_NANOS =
-      Map.of(
-          ETCD,
-          700 * Times.MILLISECOND,
-          API_SERVER,
-          2_800 * Times.MILLISECOND,
-          CONTROLLER_MANAGER,
-          ElectedProcess.START_NANOS,
-          SCHEDULER,
-          ElectedProcess.START_NANOS);
-
   /** The part of a machine in the cluster. */
   public enum Role {
     /** A spare machine, or one after {@code kubeadm reset}. */
@@ -69,14 +55,19 @@ public final class KubeNode implements NodeSoftware {
     CONTROL_PLANE
   }
 
-  /** What the nodes of one cluster share. */
+  /**
+   * What the nodes of one cluster share.
+   *
+   * @param staticPods present if kubelets run the control plane; runs commands in its containers
+   */
   record Shared(
       Infrastructure infrastructure,
       EtcdGroups etcd,
       PlaneEvents events,
       Supplier<List<String>> controlPlanes,
       boolean cloud,
-      Optional<ClusterFile> imported) {
+      Optional<ClusterFile> imported,
+      Optional<PlaneStreams.Tools> staticPods) {
     List<Controller> controllers() {
       List<Controller> all = ControllerTable.create(cloud);
       return watched(
@@ -94,6 +85,7 @@ public final class KubeNode implements NodeSoftware {
   private final Infrastructure infrastructure;
   private final PodHost host;
   private final String name;
+  private final Optional<KubeadmNode> kubeadm;
   private final Map<String, ElectedProcess> elected = new TreeMap<>();
   private Optional<PlainEngine> engine = Optional.empty();
   private Optional<KubeletProcess> kubelet = Optional.empty();
@@ -115,6 +107,20 @@ public final class KubeNode implements NodeSoftware {
           case WORKER -> Role.WORKER;
           case SPARE -> Role.NONE;
         };
+    this.kubeadm =
+        shared.staticPods().map(any -> new KubeadmNode(this, infrastructure, shared.etcd()));
+  }
+
+  /** Returns its files and the like; empty unless kubelets run the control plane. */
+  public Optional<KubeadmNode> kubeadm() {
+    return kubeadm;
+  }
+
+  /** Returns whether its kubelet starts a program, and not the machine itself. */
+  public boolean isStaticPod(String program) {
+    return kubeadm.isPresent()
+        && role == Role.CONTROL_PLANE
+        && PlaneProgram.named(program).isPresent();
   }
 
   /** Returns the machine with its containers. */
@@ -130,6 +136,7 @@ public final class KubeNode implements NodeSoftware {
   void role(Role next) {
     role = next;
     replaced = false;
+    kubeadm.ifPresent(own -> own.install(false));
     infrastructure.changes().report(WorldPart.MACHINES);
   }
 
@@ -217,7 +224,17 @@ public final class KubeNode implements NodeSoftware {
   }
 
   @Override
+  public List<String> services() {
+    return programs().stream().filter(program -> !isStaticPod(program)).toList();
+  }
+
+  @Override
   public void start(SimProcess process, Start how) {
+    if (isStaticPod(process.name())) {
+      // Its container launches it.
+      return;
+    }
+    Optional<PlaneProgram> ofPlane = PlaneProgram.named(process.name());
     if (process.name().equals(ENGINE)) {
       if (how == Start.AFTER_KILL) {
         // A restarting daemon kills its old containers.
@@ -225,13 +242,14 @@ public final class KubeNode implements NodeSoftware {
       }
       engine = Optional.of(new PlainEngine(infrastructure, host, process));
       engine.get().started();
-    } else if (hasRun.add(process.name()) || !START_NANOS.containsKey(process.name())) {
+    } else if (hasRun.add(process.name()) || ofPlane.isEmpty()) {
+      // A new cluster starts without a delay, since nothing can be observed before it has formed.
       process.run(() -> launch(process));
     } else if (process.name().equals(ETCD) && etcdPod().backOffNanos() > 0) {
       process.after(etcdPod().backOffNanos(), () -> launch(process)).routine();
     } else {
       process.after(
-          START_NANOS.get(process.name()),
+          ofPlane.get().startNanos(),
           () -> {
             launch(process);
             infrastructure.changed();
@@ -239,7 +257,7 @@ public final class KubeNode implements NodeSoftware {
     }
   }
 
-  private void launch(SimProcess process) {
+  void launch(SimProcess process) {
     switch (process.name()) {
       case ETCD -> etcdPod().start(process);
       case API_SERVER ->
@@ -266,17 +284,27 @@ public final class KubeNode implements NodeSoftware {
               PodScheduler.KINDS,
               () -> shared.watched(List.of(new PodScheduler())));
       default ->
-          kubelet =
-              Optional.of(
-                  new KubeletProcess(
-                      infrastructure,
-                      host,
-                      process,
-                      this::servers,
-                      role == Role.CONTROL_PLANE,
-                      this::engine));
+          kubeadm.ifPresentOrElse(
+              own ->
+                  own.startKubelet(
+                      process, this::servers, setup -> launchKubelet(process, Optional.of(setup))),
+              () -> launchKubelet(process, Optional.empty()));
     }
     infrastructure.changes().report(WorldPart.MACHINES);
+  }
+
+  private void launchKubelet(SimProcess process, Optional<KubeletProcess.Kubeadm> setup) {
+    kubelet =
+        Optional.of(
+            new KubeletProcess(
+                infrastructure,
+                host,
+                process,
+                this::servers,
+                role == Role.CONTROL_PLANE,
+                this::engine,
+                setup,
+                shared.staticPods()));
   }
 
   private void campaign(
@@ -293,6 +321,10 @@ public final class KubeNode implements NodeSoftware {
             port,
             kinds,
             controllers));
+    kubeadm.ifPresent(
+        own ->
+            own.contain(
+                elected.get(process.name()), PlaneProgram.named(process.name()).orElseThrow()));
   }
 
   /** Returns the API servers behind the cluster's load balancer. Each node begins with another. */
@@ -334,20 +366,28 @@ public final class KubeNode implements NodeSoftware {
         infrastructure.changes().report(WorldPart.MACHINES);
         ended.ifPresent(ApiServerProcess::exited);
       }
-      case KUBELET -> kubelet = Optional.empty();
+      case KUBELET -> {
+        kubelet.ifPresent(KubeletProcess::ended);
+        kubelet = Optional.empty();
+        kubeadm.ifPresent(KubeadmNode::kubeletEnded);
+      }
       default -> elected.remove(process.name());
     }
+    kubeadm.ifPresent(own -> own.containers().processEnded(process));
   }
 
   @Override
   public boolean hasFailed() {
-    return hasEtcdFailed() || etcdExit().isPresent();
+    return isStaticPod(ETCD)
+        ? kubeadm.orElseThrow().backsOff()
+        : hasEtcdFailed() || etcdExit().isPresent();
   }
 
   @Override
   public void restartFailed() {
+    // A new kubelet knows no back-off.
     host.machine()
-        .process(ETCD)
+        .process(isStaticPod(ETCD) ? KUBELET : ETCD)
         .filter(process -> hasFailed())
         .ifPresent(
             process -> {
@@ -386,6 +426,7 @@ public final class KubeNode implements NodeSoftware {
     powerCuts++;
     host.wipe();
     findPod().ifPresent(EtcdPod::wipe);
+    kubeadm.ifPresent(KubeadmNode::wipe);
     replaced = true;
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.kubernetes.object.Nodes;
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -16,7 +17,9 @@ import dev.swarmsim.simulator.kube.etcd.EtcdGroups;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.kube.node.MemoryLoads;
+import dev.swarmsim.simulator.kube.node.PlaneStreams;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.kube.node.RecentActivity;
@@ -27,8 +30,10 @@ import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.machine.Bootstrap;
+import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.FaultHolds;
 import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.machine.MachineSoftware;
 import dev.swarmsim.simulator.machine.NodeSoftware;
@@ -60,6 +65,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -89,6 +95,7 @@ public final class KubeSoftware implements MachineSoftware {
   private final KubeQuietTime quietTime;
   private final PlaneNetworkFaults networkFaults;
   private final KubeFacts facts;
+  private final boolean staticPods;
   private final Supplier<Optional<FactReason>> writeObstacle;
   private final Map<String, KubeNode> nodes = new LinkedHashMap<>();
   private List<String> controlPlanes;
@@ -104,6 +111,8 @@ public final class KubeSoftware implements MachineSoftware {
    * @param cloud whether a service of the type LoadBalancer gets an address
    * @param checks the names of the checks that report; see {@link KubeRule#names}
    * @param imported the file from which it starts
+   * @param staticPods present if kubelets run the control plane; creates what runs commands in its
+   *     containers
    */
   public record Setup(
       TaskBehaviours behaviours,
@@ -111,7 +120,8 @@ public final class KubeSoftware implements MachineSoftware {
       RaftMembers members,
       boolean cloud,
       List<String> checks,
-      Optional<ClusterFile> imported) {}
+      Optional<ClusterFile> imported,
+      Optional<Function<KubeSoftware, PlaneStreams.Tools>> staticPods) {}
 
   /** Creates the software for machines whose messages travel as objects. */
   public KubeSoftware(Infrastructure infrastructure, Setup setup) {
@@ -147,7 +157,6 @@ public final class KubeSoftware implements MachineSoftware {
                 infrastructure.checkFailed(failure);
               }
             });
-    etcd.form(controlPlanes);
     this.networkFaults = new PlaneNetworkFaults(this, infrastructure);
     infrastructure.network().filterConnections(networkFaults);
 
@@ -164,7 +173,13 @@ public final class KubeSoftware implements MachineSoftware {
     this.quietTime = new KubeQuietTime(this, activity);
     var shared =
         new KubeNode.Shared(
-            infrastructure, etcd, events, this::controlPlanes, setup.cloud(), imported);
+            infrastructure,
+            etcd,
+            events,
+            this::controlPlanes,
+            setup.cloud(),
+            imported,
+            setup.staticPods().map(tools -> tools.apply(this)));
     infrastructure
         .names()
         .forEach(
@@ -175,7 +190,63 @@ public final class KubeSoftware implements MachineSoftware {
                         shared,
                         new PodHost(
                             infrastructure, name, setup.behaviours(), network, loads, activity))));
+    this.staticPods = setup.staticPods().isPresent();
+    if (staticPods) {
+      etcd.keepDataIn(name -> node(name).host().files());
+      wakeProbesOnChanges();
+    }
+    etcd.form(controlPlanes);
+    nodes.forEach(
+        (name, node) ->
+            node.kubeadm().ifPresent(own -> own.install(name.equals(controlPlanes.getFirst()))));
     controlPlanes.forEach(this::connectLoopback);
+  }
+
+  /** A probe of the control plane rests after it has passed, until its result may be another. */
+  private void wakeProbesOnChanges() {
+    Runnable wake = () -> controlPlanes.forEach(name -> node(name).host().wakeProbes());
+    onChange(wake);
+    etcd.onRoleChange(wake);
+    infrastructure.listen(
+        new InfrastructureListener() {
+          @Override
+          public void logged(long timeNanos, String text, boolean missed) {
+            wake.run();
+          }
+
+          @Override
+          public void faultEnded(long timeNanos, String id, List<FaultEffect> effects) {
+            wake.run();
+          }
+        });
+  }
+
+  /** Returns whether kubelets run the control plane, as static pods. */
+  public boolean hasStaticPods() {
+    return staticPods;
+  }
+
+  /** Returns whether a pod of the API shows a program of the control plane that a kubelet runs. */
+  public boolean isPlanePod(Tree pod) {
+    return staticPods && Pods.isMirror(pod) && PlaneProgram.isPod(pod);
+  }
+
+  /**
+   * Returns whether the API shows the whole control plane as ready, on the machines that are on.
+   */
+  boolean arePlanePodsReady() {
+    return !staticPods
+        || objects().all(ApiKind.POD).stream()
+                .filter(
+                    pod ->
+                        isPlanePod(pod)
+                            && Pods.isReady(pod)
+                            && node(Pods.node(pod)).host().isReady(pod.uid()))
+                .count()
+            >= PlaneProgram.values().length
+                * controlPlanes.stream()
+                    .filter(name -> infrastructure.machine(name).powered())
+                    .count();
   }
 
   private void connectLoopback(String name) {
@@ -380,7 +451,7 @@ public final class KubeSoftware implements MachineSoftware {
                         node.has("spec.podCIDR")
                             && Nodes.taints(node).stream()
                                 .noneMatch(taint -> taint.text("key").equals(Nodes.NOT_READY)));
-    if (usable) {
+    if (usable && arePlanePodsReady()) {
       formed.complete(null);
     } else {
       infrastructure.queue().after(POLL_NANOS, () -> poll(formed));

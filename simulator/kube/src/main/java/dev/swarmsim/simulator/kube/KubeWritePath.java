@@ -69,7 +69,7 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
   public boolean serves(String node, String leader) {
     // A restarted process takes a few seconds until it listens.
     return cluster.node(node).isLive(KubeNode.API_SERVER)
-        && cluster.node(node).apiServer().isPresent()
+        && cluster.node(node).apiServer().filter(server -> !server.forbidsAdmin()).isPresent()
         && cluster.reachesApi(PacketFilters.OUTSIDE, node)
         && cluster.node(node).etcdPod().certificates().areValid();
   }

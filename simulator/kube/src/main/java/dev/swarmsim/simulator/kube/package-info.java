@@ -7,6 +7,8 @@
  * KubeFacts} answers a scenario's conditions, and {@link PodFaults} applies its faults of
  * containers.
  *
+ * <p>With static pods, {@link KubeadmNode} lets the kubelet start the control plane.
+ *
  * <p>All decisions are in the module {@code kubernetes}, and HTTP is in {@code server.kube}.
  * Internal: not a supported API.
  */

@@ -117,7 +117,7 @@ class KubeTerminalTest {
   void snapshotIsNotCalledMissing() {
     Result listed = run("etcdctl snapshot save /tmp/a.db && ls /tmp/a.db");
 
-    assertTrue(listed.stderr().contains("a snapshot is no file here"), listed.stderr());
+    assertTrue(listed.stderr().contains("a file only with static pods"), listed.stderr());
   }
 
   @Test
@@ -197,7 +197,7 @@ class KubeTerminalTest {
   @Test
   void etcdctlTakesAnEndpointWithoutHostAndNamesAMissingCommandBeforeItsFlag() {
     assertTrue(out("etcdctl --endpoints=:2379 member list").contains("cp2"));
-    assertTrue(run("etcdctl get / --prefix").stderr().contains("unknown command \"get /\""));
+    assertTrue(run("etcdctl del / --prefix").stderr().contains("unknown command \"del /\""));
   }
 
   @ParameterizedTest

@@ -248,7 +248,7 @@ class KubectlConsoleTest {
     assertEquals(
         "Kubernetes control plane is running at https://cp1:6443\n", kubectl("cluster-info"));
     variables.put("KUBECONFIG", "other.yaml");
-    assertContains("cannot read KUBECONFIG=other.yaml", kubectl("get pods"));
+    assertContains("localhost:8080 was refused", kubectl("get pods"));
   }
 
   @Test

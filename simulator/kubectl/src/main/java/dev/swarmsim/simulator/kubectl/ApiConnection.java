@@ -47,6 +47,7 @@ final class ApiConnection {
   private final SimAddress address;
   private final Supplier<Optional<ApiEndpoint>> servers;
   private final long timeoutNanos;
+  private final Optional<ServerChoice> choice;
   private final Set<Runnable> cancellations = new LinkedHashSet<>();
   private boolean closed;
   private ApiUser identity = ApiUser.ADMIN;
@@ -56,7 +57,9 @@ final class ApiConnection {
       Infrastructure infrastructure,
       String node,
       Supplier<Optional<ApiEndpoint>> servers,
-      long timeoutNanos) {
+      long timeoutNanos,
+      Optional<ServerChoice> choice) {
+    this.choice = choice;
     this.infrastructure = infrastructure;
     this.address = new SimAddress(node, ApiEndpoint.PORT);
     this.servers = servers;
@@ -129,7 +132,21 @@ final class ApiConnection {
 
   /** Throws an {@link ApiError} unless the user has a permission. */
   void require(ApiServer server, Access access) {
+    if (lacksRoles()) {
+      throw Authorizer.withoutRoles(ApiUser.ADMIN.user(), access);
+    }
     new Authorizer(server.cache().objects()).require(identity, access);
+  }
+
+  /** Returns whether the server knows no permission of the administrator. */
+  boolean lacksRoles() {
+    return servers.get().filter(ApiEndpoint::forbidsAdmin).isPresent()
+        && choice.filter(ServerChoice::isSuperAdmin).isEmpty();
+  }
+
+  /** Returns the URL of its server, or throws if a line has none. */
+  String url(UserConfig config, KubectlLine line) {
+    return choice.map(own -> "https://" + own.address()).orElseGet(() -> url(config.server(line)));
   }
 
   private static Access access(ApiServer server, ApiRequest request, boolean watch) {
@@ -144,7 +161,11 @@ final class ApiConnection {
   CompletableFuture<ApiResult> send(ApiRequest request) {
     return call(
         (process, server, response) -> {
-          if (identity.isAdmin()) {
+          if (lacksRoles()) {
+            response.complete(
+                Authorizer.withoutRoles(ApiUser.ADMIN.user(), access(server, request, false))
+                    .result());
+          } else if (identity.isAdmin()) {
             server.handle(request, response::complete);
           } else {
             server.withRoles(
@@ -201,7 +222,9 @@ final class ApiConnection {
           .get()
           .ifPresentOrElse(
               process -> connect(process, exchange, response),
-              () -> response.completeExceptionally(refused(address.toString())));
+              () ->
+                  response.completeExceptionally(
+                      refused(choice.map(ServerChoice::address).orElse(address.toString()))));
     }
   }
 

@@ -41,6 +41,16 @@ public interface ApiEndpoint {
   /** Returns why no client accepts the server's certificate; empty while it is valid. */
   Optional<String> certificateError();
 
+  /** Returns whether the server has read its roles from etcd. */
+  default boolean hasRoles() {
+    return true;
+  }
+
+  /** Returns whether it knows no permission of the user in {@code admin.conf}. */
+  default boolean forbidsAdmin() {
+    return false;
+  }
+
   /** Runs a request, as soon as the server's process is not paused. */
   void serve(Consumer<ApiServer> request);
 

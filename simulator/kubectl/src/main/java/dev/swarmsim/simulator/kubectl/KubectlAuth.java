@@ -33,8 +33,9 @@ final class KubectlAuth {
                     failed -> response.completeExceptionally(new KubectlException(failed)),
                     () ->
                         response.complete(
-                            new Authorizer(server.cache().objects())
-                                .allows(run.connection().identity(), access))))
+                            !run.connection().lacksRoles()
+                                && new Authorizer(server.cache().objects())
+                                    .allows(run.connection().identity(), access))))
         .thenAccept(
             allowed -> {
               run.print(allowed ? "yes" : "no");

@@ -113,7 +113,6 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
   @Override
   public Running start(String machine, List<String> arguments, CommandConsole console) {
     try {
-      UserConfig.requireOwnFile(console.variables().getOrDefault("KUBECONFIG", ""));
       KubectlLine line = KubectlLine.parse(arguments, "");
       // Other commands leave the input to a loop around them.
       if (line.has("stdin") || line.items("filename").contains("-")) {
@@ -132,16 +131,35 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
 
   private Running start(KubectlLine line, UserConfig config, Optional<CommandConsole> console) {
     // These commands also work on a machine that has no context.
+    boolean local = line.command().name().matches("config.*|version");
+    Optional<ServerChoice> choice =
+        ServerChoice.of(line, console).filter(any -> line.has("server") || !config.isChosen(line));
+    Optional<String> chosen = choice.flatMap(own -> own.machine(infrastructure, config.machine()));
+    if (choice.isPresent()
+        && (!chosen.equals(Optional.of(config.machine())) || choice.get().isSuperAdmin())) {
+      console.ifPresent(CommandConsole::usesShell);
+    }
+    if (choice.filter(own -> !own.namespace().matches("|default")).isPresent()
+        && !line.has("namespace")) {
+      console.ifPresent(CommandConsole::usesShell);
+      line.normalize("namespace", choice.get().namespace());
+    }
     String node =
-        line.command().name().matches("config.*|version")
-            ? config.context(line).text("cluster", config.machine())
-            : config.server(line);
+        choice.isPresent()
+            ? chosen.orElse(config.machine())
+            : local ? config.context(line).text("cluster", config.machine()) : config.server(line);
+    boolean closed = choice.isPresent() && chosen.isEmpty();
     long timeoutNanos = Replayed.waitsWithoutLimit(line) ? 0 : line.nanos("request-timeout");
     var run =
         new KubectlRun(
             line,
             console.map(ManifestFiles::new).orElse(files),
-            new ApiConnection(infrastructure, node, () -> servers.apply(node), timeoutNanos),
+            new ApiConnection(
+                infrastructure,
+                node,
+                () -> servers.apply(node).filter(any -> !closed),
+                timeoutNanos,
+                choice),
             config,
             console);
     return new Running(run.start(), () -> run.end(INTERRUPTED));

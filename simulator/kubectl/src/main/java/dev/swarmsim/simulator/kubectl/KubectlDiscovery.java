@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.kubernetes.custom.CustomType;
+import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.ApiView;
@@ -20,12 +21,45 @@ final class KubectlDiscovery {
   private static final List<String> VERBS =
       List.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
 
+  private static final long HEALTH_TIMEOUT_NANOS = 2 * Times.SECOND;
+
   private KubectlDiscovery() {}
 
   private static CompletableFuture<Void> connect(KubectlRun run) {
     run.line().requireArguments(0);
-    var unused = run.config().server(run.line());
+    var unused = run.connection().url(run.config(), run.line());
     return run.connection().call((process, server, response) -> response.complete(null));
+  }
+
+  /** {@code get --raw}, for the paths of the server's health. */
+  static CompletableFuture<Void> health(KubectlRun run) {
+    String path = run.line().text("raw");
+    if (!path.matches("/(livez|readyz|healthz)(\\?verbose)?")
+        || !run.line().arguments().isEmpty()) {
+      throw KubectlException.needsServe("`get --raw` but for /livez, /readyz and /healthz");
+    }
+    String name = path.replaceFirst("/(\\w+).*", "$1");
+    return run.connection()
+        .<Boolean>call(
+            (process, server, response) -> {
+              server.checkStore(works -> response.complete(works && process.hasRoles()));
+              ApiConnection.atEnd(
+                  run.connection().sleep(HEALTH_TIMEOUT_NANOS), () -> response.complete(false));
+            })
+        .thenAccept(
+            healthy -> {
+              if (!healthy) {
+                throw KubectlException.fatal(
+                    "Error from server (InternalError): an error on the server (\"[+]ping ok\\n[-]etcd failed: reason withheld\\n%s check failed\") has prevented the request from succeeding"
+                        .formatted(name),
+                    1);
+              }
+              run.write(
+                  1,
+                  path.contains("?")
+                      ? "[+]ping ok\n[+]etcd ok\n" + name + " check passed\n"
+                      : "ok");
+            });
   }
 
   static CompletableFuture<Void> version(KubectlRun run) {
@@ -55,7 +89,7 @@ final class KubectlDiscovery {
 
   static CompletableFuture<Void> clusterInfo(KubectlRun run) {
 
-    String url = ApiConnection.url(run.config().server(run.line()));
+    String url = run.connection().url(run.config(), run.line());
     String namespace = run.line().text("namespace", "kube-system");
     return run.list(ApiKind.SERVICE, namespace, "kubernetes.io/cluster-service=true", "")
         .thenAccept(

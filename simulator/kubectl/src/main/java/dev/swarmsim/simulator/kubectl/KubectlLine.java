@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** A command line, split into its command, flags, arguments and standard input. */
 final class KubectlLine {
   private static final String GLOBAL_FLAGS =
-      "namespace,n= context= request-timeout= as= as-group= replayed= help,h";
+      "namespace,n= context= kubeconfig= server,s= request-timeout= as= as-group= replayed= help,h";
 
   private final Map<String, List<String>> flags = new TreeMap<>();
   private final List<String> arguments = new ArrayList<>();

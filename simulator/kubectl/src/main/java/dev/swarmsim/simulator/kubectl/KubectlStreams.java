@@ -127,10 +127,11 @@ final class KubectlStreams {
   static void rejectInteractive(KubectlRun run, List<String> command) {
     if (run.line().flag("stdin") && run.readsTerminal() && InteractiveCommands.includes(command)) {
       throw new KubectlException(
-          "swarmsim's built-in kubectl has no interactive terminal in a container; pipe the input"
-              + " into `kubectl "
+          "swarmsim's built-in kubectl has no interactive terminal in a container; run one command"
+              + " with `kubectl exec POD -- COMMAND`, or, if it has a shell, pipe the input into"
+              + " `kubectl "
               + run.line().command().name()
-              + " -i`, or run one command with `kubectl exec POD -- COMMAND`");
+              + " -i`");
     }
   }
 

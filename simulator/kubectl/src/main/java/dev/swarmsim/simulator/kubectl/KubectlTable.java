@@ -39,8 +39,11 @@ final class KubectlTable {
               SELECTS
                   + "output,o= all-namespaces,A field-selector= no-headers show-labels show-kind"
                   + " label-columns,L= sort-by= ignore-not-found watch,w watch-only template="
-                  + " subresource=",
-              run -> new KubectlGet(run).start()),
+                  + " subresource= raw=",
+              run ->
+                  run.line().has("raw")
+                      ? KubectlDiscovery.health(run)
+                      : new KubectlGet(run).start()),
           new Entry("describe", SELECTS + "all-namespaces,A", KubectlDescribe::start),
           new Entry(
               "events",

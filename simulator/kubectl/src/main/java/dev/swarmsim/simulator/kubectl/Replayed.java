@@ -50,7 +50,9 @@ public enum Replayed {
   }
 
   private static boolean isLater(KubectlLine line) {
-    return line.text("output").matches("(?s)(go-)?template.*|jsonpath-file.*")
+    return Stream.of("kubeconfig", "server", "raw")
+            .anyMatch(flag -> line.has(flag) && !line.command().name().equals("config view"))
+        || line.text("output").matches("(?s)(go-)?template.*|jsonpath-file.*")
         || switch (line.command().name()) {
           case "attach", "autoscale", "replace", "wait" -> true;
           case "patch" -> line.has("subresource");

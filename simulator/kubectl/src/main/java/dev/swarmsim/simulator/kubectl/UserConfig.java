@@ -14,16 +14,6 @@ record UserConfig(List<String> clusters, String machine, Map<String, Tree> chang
   /** The only user in the file. */
   static final String ADMIN = "swarmsim-admin";
 
-  /** Rejects a value of {@code KUBECONFIG} that names another file than the administrator's. */
-  static void requireOwnFile(String path) {
-    if (!path.matches("|[^:]*/\\.kube/config|/etc/kubernetes/admin\\.conf")) {
-      throw new KubectlException(
-          "swarmsim's built-in kubectl cannot read KUBECONFIG="
-              + path
-              + "; run `unset KUBECONFIG`, and use `kubectl config`");
-    }
-  }
-
   private Tree changed() {
     return changes.getOrDefault(machine, Tree.EMPTY);
   }
@@ -31,6 +21,11 @@ record UserConfig(List<String> clusters, String machine, Map<String, Tree> chang
   /** Returns the name of the current context; empty on a worker, where kubeadm leaves no file. */
   String current() {
     return changed().text("current", clusters.contains(machine) ? machine : "");
+  }
+
+  /** Returns whether the user has chosen a context, which then counts more than any file. */
+  boolean isChosen(KubectlLine line) {
+    return line.has("context") || changed().has("current");
   }
 
   /** Returns the contexts by name. */

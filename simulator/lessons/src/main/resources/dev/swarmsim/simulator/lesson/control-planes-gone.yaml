@@ -2,12 +2,16 @@ lesson: 1
 name: control-planes-gone
 title: Two control planes are gone for good
 about: Bring etcd back from the one member that is left, and make it three again.
-cluster: {orchestrator: kubernetes, managers: 3, workers: 2, spare: 2}
+cluster: {orchestrator: kubernetes, static-pods: true, managers: 3, workers: 2, spare: 2}
 layers: [quorum, operator]
 setup:
   - wait: 5s
   - kubectl: create deployment web --image nginx --replicas 2
   - until: running(web) == 2
+  - on: cp1
+    shell: >-
+      cd /etc/kubernetes/pki/etcd &&
+      export ETCDCTL_CACERT=$PWD/ca.crt ETCDCTL_CERT=$PWD/server.crt ETCDCTL_KEY=$PWD/server.key && cd
 steps:
   - title: The majority is lost
     say:
@@ -31,6 +35,26 @@ steps:
     why:
       - say: The list of members is stored in etcd itself. Changing it needs the quorum that is missing.
         point: quorum
+  - title: What the operator sees
+    say:
+      - say: The API server on cp1 is a static pod. Its kubelet restarts it if its liveness probe fails, and that probe reads from etcd.
+        point: cp1
+    ask: A few minutes later, you try `kubectl get nodes` again and again. Which error do you get?
+    options:
+      - text: The cluster has no quorum
+        why: No message of kubectl names the quorum. You have to ask etcd itself.
+      - {text: You have no permission, shows: Forbidden}
+      - text: None, because reading needs no quorum
+        why: etcd confirms even a read with a majority, so that it is never out of date.
+    then:
+      - wait: 2m
+      - {on: cp1, shell: "until kubectl get nodes 2>&1 | grep Forbidden; do sleep 5; done"}
+      - {on: cp1, shell: etcdctl endpoint status, shows: no leader}
+    why:
+      - say: The restarted API server cannot read the roles from etcd, so it forbids everything. Between two restarts, the connection is refused.
+        point: cp1
+      - say: etcdctl shows the cause, which is that etcd has no leader. In this lesson, variables on cp1 give it its certificates.
+        point: quorum
   - title: The last resort
     say:
       - say: One flag needs no votes. A member that starts with `--force-new-cluster` removes all others from its own copy.
@@ -40,35 +64,46 @@ steps:
       - text: None, because it is a new cluster
         why: Despite its name, the flag keeps the data. Only the list of members is new.
       - {text: All that had reached cp1, if: replicas(web) == 2 and writable}
-    task: On cp1, start etcd with `etcd --force-new-cluster`.
-    do: {on: cp1, etcd: --force-new-cluster}
-    goal: control-planes == 1 and writable
+    task: On cp1, run `vi /etc/kubernetes/manifests/etcd.yaml`, and add `- --force-new-cluster` below the line `- etcd`.
+    do:
+      on: cp1
+      shell: sed -i '/^ *- etcd$/a\    - --force-new-cluster' /etc/kubernetes/manifests/etcd.yaml
+    goal: control-planes == 1
     then:
       - wait: 3s
-      - {on: cp1, etcd: --force-new-cluster=false}
+      - {on: cp1, shell: sed -i /--force-new-cluster/d /etc/kubernetes/manifests/etcd.yaml}
+      - {on: cp1, shell: "while pgrep -a etcd | grep -q force-new-cluster; do sleep 2; done"}
+      - {on: cp1, shell: systemctl restart kubelet}
       - until: writable
+      - wait: 10s
       - {on: cp1, kubectl: get deployment web}
+      - on: cp1
+        shell: >-
+          kubeadm token create --print-join-command
+          --certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -1) | tee join
     stops:
-      - when: control-planes == 1 and writable
-        say: cp1 is now 1 of 1, and leads.
+      - when: control-planes == 1
+        say: The kubelet has restarted etcd with the flag. cp1 is now 1 of 1.
         point: quorum
     why:
       - say: We have taken the flag out again. Otherwise each restart of cp1 would remove the other members once more.
+        point: cp1
+      - say: We have also restarted the kubelet. That ends the API server's back-off, which can last five minutes.
         point: cp1
       - say: The pods of web kept running all the time.
         point: web
         holds: running(web) == 2
   - title: Three members again
     say:
-      - say: One member tolerates no failure. n1 and n2 are new machines.
+      - say: One member tolerates no failure. n1 and n2 are new machines. To join, they need a token and the key to the certificates.
         point: [n1, n2]
     ask: n1 joins first. How many members may fail then?
     options:
       - {text: None, if: control-planes == 2}
       - text: One
         why: The majority of two is two. Only the third member makes etcd tolerate a failure.
-    task: On n1, run `kubeadm join --control-plane`.
-    do: {on: n1, kubeadm: join --control-plane}
+    task: On n1, run `$(ssh cp1 cat join)`. The file `join` has the command that kubeadm has printed.
+    do: {on: n1, shell: $(ssh cp1 cat join)}
     goal: control-planes == 2
     then:
       - wait: 5s
@@ -87,8 +122,8 @@ steps:
       - text: It overwrites the new cluster with its old data
         why: It is only one of three in its own list, so it cannot even elect a leader.
       - {text: It exits, if: control-planes == 3 and up(control-planes) == 3, shows: permanently removed}
-    task: On n2, run `kubeadm join --control-plane`.
-    do: {on: n2, kubeadm: join --control-plane}
+    task: On n2, run `$(ssh cp1 cat join)`.
+    do: {on: n2, shell: $(ssh cp1 cat join)}
     goal: control-planes == 3
     then:
       - restart: cp2
@@ -98,7 +133,7 @@ steps:
       - say: cp1 has told cp2 that it was removed. Had cp2 and cp3 both returned without reaching cp1, they would have formed a second cluster.
         point: cp2
 remember:
-  - Without a quorum, etcd cannot even change its members.
+  - Without a quorum, etcd cannot even change its members. kubectl gets Forbidden, or no connection.
   - "`--force-new-cluster` keeps the data of one member, and loses what had not reached it."
   - Remove the flag afterwards, join new control planes one at a time, and keep the old ones off.
 next: [demo restore-back-in-time]

@@ -2,12 +2,16 @@ lesson: 1
 name: restore-back-in-time
 title: The restore that went back in time
 about: Restore a snapshot of etcd under a running cluster, and find out who has not noticed.
-cluster: {orchestrator: kubernetes, managers: 1, workers: 2}
+cluster: {orchestrator: kubernetes, static-pods: true, managers: 1, workers: 2}
 layers: [operator]
 setup:
   - wait: 5s
   - kubectl: create deployment web --image nginx --replicas 2
   - until: running(web) == 2
+  - on: cp1
+    shell: >-
+      cd /etc/kubernetes/pki/etcd &&
+      export ETCDCTL_CACERT=$PWD/ca.crt ETCDCTL_CERT=$PWD/server.crt ETCDCTL_KEY=$PWD/server.key && cd
 steps:
   - title: A snapshot
     say:
@@ -29,7 +33,7 @@ steps:
         point: later
   - title: The restore
     say:
-      - say: We restore the snapshot, and restart only etcd with it.
+      - say: We restore the snapshot into a new directory, and write that into etcd's manifest. The kubelet then restarts only etcd.
         point: cp1
     ask: The snapshot lacks `later`. What happens to its pod?
     options:
@@ -39,8 +43,9 @@ steps:
     task: Restore the snapshot, and start etcd with it.
     do:
       - {on: cp1, etcdutl: snapshot restore monday.db --data-dir /var/lib/first}
-      - {on: cp1, etcd: --data-dir /var/lib/first}
+      - {on: cp1, shell: "sed -i 's#path: /var/lib/etcd$#path: /var/lib/first#' /etc/kubernetes/manifests/etcd.yaml"}
     then:
+      - until: writable and replicas(later) == 0
       - wait: 20s
       - kubectl: get deployments
       - {kubectl: get deployment later, exit: 1}
@@ -73,7 +78,7 @@ steps:
     task: Restore the snapshot with a higher revision, and start etcd with it.
     do:
       - {on: cp1, etcdutl: snapshot restore monday.db --data-dir /var/lib/second --bump-revision 1000000 --mark-compacted}
-      - {on: cp1, etcd: --data-dir /var/lib/second}
+      - {on: cp1, shell: "sed -i 's#path: /var/lib/first#path: /var/lib/second#' /etc/kubernetes/manifests/etcd.yaml"}
     then:
       - until: running(later) == 0
       - wait: 30s

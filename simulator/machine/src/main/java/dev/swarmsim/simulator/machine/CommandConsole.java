@@ -30,6 +30,21 @@ public interface CommandConsole {
   /** Returns the content of a file; empty if there is none. */
   Optional<String> read(String path);
 
+  /**
+   * Returns the content of a file of the machine itself, without counting that as a use of the
+   * shell.
+   *
+   * @throws java.io.UncheckedIOException if the path is not simulated, or the machine is off
+   */
+  default Optional<String> peek(String path) {
+    return Optional.empty();
+  }
+
+  /** Returns the absolute form of a path. */
+  default String resolve(String path) {
+    return path;
+  }
+
   /** Returns the sorted paths of all files below a directory, relative to it. */
   List<String> list(String directory);
 

@@ -198,9 +198,9 @@ public final class Infrastructure implements VirtualClock {
     node(name).start(process, how);
   }
 
-  /** Returns the programs of a machine that have no process. */
+  /** Returns the programs that have no process, of those that a machine starts by itself. */
   public List<String> stoppedPrograms(String name) {
-    return node(name).programs().stream()
+    return node(name).services().stream()
         .filter(program -> machine(name).process(program).isEmpty())
         .toList();
   }

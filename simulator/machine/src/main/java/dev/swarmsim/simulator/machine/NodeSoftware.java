@@ -20,6 +20,11 @@ public interface NodeSoftware {
   /** Returns the names of the programs that the machine runs, in the order in which they start. */
   List<String> programs();
 
+  /** Returns the programs that the machine starts by itself. One of them starts any others. */
+  default List<String> services() {
+    return programs();
+  }
+
   /** Starts a program from what is on the machine's disk. All its work must run on the process. */
   void start(SimProcess process, Start how);
 

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
@@ -18,6 +19,7 @@ import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
@@ -154,6 +156,11 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
     return run.repeatedOn(executor);
   }
 
+  /** Like {@link #fresh}, on other machines. */
+  public final R freshOn(ClusterLayout cluster) {
+    return reopen(base.but().cluster(cluster).build()).repeatedOn(executor);
+  }
+
   /** Sets the threads for further runs of this cluster. By default the caller performs them. */
   public final R repeatedOn(Executor threads) {
     executor = threads;
@@ -237,12 +244,13 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
     return type(exit -> command(new Target.Node(node), line, exit), client);
   }
 
-  /** Runs a command of the orchestrator's client or of a tool such as etcdctl, until it exits. */
-  public final CommandEnd typeOn(String node, String program, List<String> words) {
-    if (program.equals(base.orchestrator().client())) {
-      return type(node, words, client(Map.of()));
-    }
-    String line = StepWords.join(words);
+  /**
+   * Runs a line in the shell of a machine, until it ends.
+   *
+   * @throws RehearsalException if it does not end
+   */
+  public final CommandEnd typeOn(String node, String line) {
+    String program = ScenarioCatalogue.SHELL;
     return type(
         exit ->
             new Action.OtherClient(

@@ -17,8 +17,9 @@ const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
  */
 async function startOver(page, dialog) {
   const counts = [...dialog.querySelectorAll("input"), ...dialog.querySelectorAll("select")].map(({name, value}) => [name, value]);
+  const {layout} = ORCHESTRATORS[/** @type {HTMLSelectElement} */ (dialog.querySelector("select")).selectedIndex];
   // eslint-disable-next-line no-restricted-syntax -- the released name of the route, which starts any orchestrator
-  const {ok, text} = await page.post(`swarms?${new URLSearchParams(counts)}`);
+  const {ok, text} = await page.post(`swarms?${new URLSearchParams([...counts, ...Object.entries(layout)])}`);
   dialog.close();
   if (ok) await page.showBranch(JSON.parse(text).id); else page.notify(text);
 }

@@ -76,7 +76,7 @@ function noQuorum(state, {up, reach, voters, need}) {
   const detail = servedPercent(state) === 100
     ? "The site stays up, but nothing can be changed."
     : `Nothing can be changed.${hasWorkloads(state) ? " Running containers keep running." : ""}`;
-  return ["bad", `No quorum: ${cause}, ${need} ${isAre(need)} needed.`, detail];
+  return ["bad", `No quorum: ${cause}, ${need} ${isAre(need)} needed.`, `${detail} ${state.orchestrator.lossSymptom(state)}`.trim()];
 }
 
 /**

@@ -51,7 +51,14 @@
  * @property {[number, number][]} terms the first index and the term of its latest runs of entries
  */
 
-/** @typedef {{name: string, state: "up" | "paused" | "down", leads: boolean}} Process */
+/**
+ * @typedef {object} Process
+ * @property {string} name
+ * @property {"up" | "paused" | "down"} state
+ * @property {boolean} leads
+ * @property {boolean} [pod] whether another program of its machine starts it
+ * @property {boolean} [forbids] whether it denies every request of the administrator
+ */
 
 /**
  * @typedef {object} Machine

@@ -9,11 +9,12 @@ const RESTORE = ["--bump-revision", "--data-dir", "--initial-advertise-peer-urls
  * @type {Record<string, string[]>}
  */
 const NEXT = {
-  "etcdctl": ["alarm", "compact", "defrag", "endpoint", "member", "move-leader", "snapshot"],
+  "etcdctl": ["alarm", "compact", "defrag", "endpoint", "get", "member", "move-leader", "snapshot"],
   "etcdctl alarm": ["disarm", "list"],
   "etcdctl endpoint": ["health", "status"],
   "etcdctl endpoint health": ["--cluster"],
   "etcdctl endpoint status": ["--cluster", "--write-out=table"],
+  "etcdctl get": ["--keys-only", "--prefix"],
   "etcdctl member": ["add", "list", "promote", "remove", "update"],
   "etcdctl member add": ["NODE", "--learner", "--peer-urls="],
   "etcdctl member list": ["--consistency=s", "--write-out=table"],
@@ -26,7 +27,12 @@ const NEXT = {
   "etcdutl snapshot": ["restore", "status"],
   "etcdutl snapshot restore": RESTORE,
   "etcd": ["--data-dir=", "--election-timeout=", "--force-new-cluster", "--heartbeat-interval=", "--initial-cluster=", "--initial-cluster-state=", "--pre-vote="],
-  "kubeadm": ["certs", "join", "reset"],
+  "kubeadm": ["certs", "init", "join", "reset", "token"],
+  "kubeadm init": ["phase"],
+  "kubeadm init phase": ["upload-certs"],
+  "kubeadm init phase upload-certs": ["--upload-certs"],
+  "kubeadm token": ["create"],
+  "kubeadm token create": ["--certificate-key", "--print-join-command"],
   "kubeadm certs": ["check-expiration", "renew"],
   "kubeadm certs renew": ["all"],
   "kubeadm join": ["--control-plane"],

@@ -33,6 +33,15 @@ const runs = ({processes}, program) => processes.some(({name, state}) => name ==
 /** @param {State} state */
 const serverOf = ({machines}) => machines.find(machine => machine.member?.running && runs(machine, "kube-apiserver"))?.name ?? "";
 
+/** @param {State} state */
+const serversOf = ({machines}) => machines.filter(({state}) => state === "up").flatMap(({processes}) => processes).filter(({name}) => name === "kube-apiserver");
+
+/** @param {State} state */
+function lossSymptom(state) {
+  const restarted = serversOf(state).some(({pod, forbids, state}) => pod && (forbids || state === "down"));
+  return restarted ? "That is also why kubectl gets Forbidden or no connection: the API server keeps restarting, and cannot read its roles." : "";
+}
+
 // The tutorial creates "web".
 const CREATE = "create deployment site --image nginx --replicas 5";
 
@@ -52,6 +61,10 @@ function suggestions({workloads, routes}) {
  * @returns {Sentence | null}
  */
 function controlTrouble(state) {
+  const servers = serversOf(state).filter(({state}) => state === "up");
+  if (servers.length && servers.every(({forbids}) => forbids)) {
+    return ["bad", "kubectl gets Forbidden.", "The API server has not read the administrator's role from etcd. If that lasts, etcd has started without its data."];
+  }
   if (!serverOf(state)) return ["bad", "No API server can reach etcd.", "Nothing can be read or changed. Running containers keep running."];
   const processes = state.machines.flatMap(machine => machine.processes).filter(process => process.state === "up");
   const idle = Object.keys(PROGRAMS).find(program => PROGRAMS[program].elected && !processes.some(({name, leads}) => name === program && leads));
@@ -158,12 +171,15 @@ export const KUBERNETES = {
   },
   runsWorkloads: true,
   explainsRoles: false,
-  takesCommands: ({processes}) => processes.every(({name, state}) => name !== "kube-apiserver" || state === "up"),
+  // A static pod is repaired on its own machine, so the terminal stays there.
+  takesCommands: ({processes}) => processes.every(({name, state, pod}) => name !== "kube-apiserver" || state === "up" || pod),
   serverOf,
   workerState: ({status, cutOff, availability}) => !status ? "no node" : cutOff ? "cut off"
     : status === "down" ? "NotReady" : availability !== "active" ? availability : "worker",
   strayName: (workload, slot) => [workload, slot].filter(Boolean).join("-"),
   markedDown: machine => `${machine} is marked NotReady`,
   unformed: ["Kubernetes is starting.", ""],
+  layout: {"static-pods": "true"},
+  lossSymptom,
   controlTrouble,
 };

@@ -50,5 +50,7 @@ export const NEUTRAL = {
   strayName: () => undefined,
   markedDown: machine => `${machine} is marked as down`,
   unformed: ["The cluster is starting.", ""],
+  layout: {},
+  lossSymptom: () => "",
   controlTrouble: () => null,
 };

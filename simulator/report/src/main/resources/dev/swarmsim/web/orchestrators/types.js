@@ -103,6 +103,8 @@
  * @property {(workload: string, slot: string) => string | undefined} strayName of a container without a unit; undefined for the usual one
  * @property {(machine: string) => string} markedDown the event of a machine's new status
  * @property {[headline: string, detail: string]} unformed
+ * @property {Record<string, string>} layout the further parameters with which the page starts a new cluster
+ * @property {(state: State) => string} lossSymptom a sentence on the errors that a lost quorum causes, if they do not name it
  * @property {(state: State) => Sentence | null} controlTrouble what is missing, although Raft has a leader
  */
 

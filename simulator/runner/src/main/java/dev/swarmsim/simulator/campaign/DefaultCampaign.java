@@ -22,13 +22,22 @@ public final class DefaultCampaign {
   /** The name of the campaign for the members of etcd, and for restores. */
   public static final String ETCD = "etcd-campaign";
 
+  /** The name of the same campaign on a control plane of static pods. */
+  public static final String KUBEADM = "kubeadm-campaign";
+
   /** The names of all built-in campaigns. */
-  public static final List<String> NAMES = List.of(NAME, KUBERNETES, ETCD);
+  public static final List<String> NAMES = List.of(NAME, KUBERNETES, ETCD, KUBEADM);
 
   private DefaultCampaign() {}
 
   /** Returns the YAML source of the built-in campaign with a name. */
   public static Optional<String> named(String name) {
+    if (name.equals(KUBEADM)) {
+      return named(ETCD)
+          .map(
+              text ->
+                  text.replace(ETCD, KUBEADM).replace("spare: 2", "spare: 2, static-pods: true"));
+    }
     return NAMES.contains(name)
         ? Optional.of(read(name.replace("-campaign", ".yaml")))
         : Optional.empty();

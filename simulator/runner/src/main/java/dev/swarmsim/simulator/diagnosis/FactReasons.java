@@ -163,7 +163,10 @@ final class FactReasons {
     if (!machine.powered()) {
       return Optional.of(Kind.MACHINE_OFF.of(node));
     }
-    List<String> stopped = cluster.infrastructure().stoppedPrograms(node);
+    List<String> stopped =
+        cluster.infrastructure().node(node).programs().stream()
+            .filter(program -> machine.process(program).isEmpty())
+            .toList();
     if (!stopped.isEmpty()) {
       return Optional.of(Kind.PROCESS_DOWN.of(node).quoting(some(node, stopped)));
     }

@@ -71,7 +71,8 @@ final class DefaultSettings implements Pass {
             NodeGroup.of(cluster.managers().count()),
             NodeGroup.of(cluster.workers().count()),
             NodeGroup.of(cluster.spares().count()))
-        .runBy(cluster.orchestrator());
+        .runBy(cluster.orchestrator())
+        .withStaticPods(cluster.staticPods());
   }
 
   private static void containers(CandidateTester tester) {

@@ -51,6 +51,7 @@ final class NodeRemoval {
                 group(old.workers(), counts.getOrDefault(NodePlan.Part.WORKER, 0)),
                 group(old.spares(), counts.getOrDefault(NodePlan.Part.SPARE, 0)))
             .runBy(old.orchestrator())
+            .withStaticPods(old.staticPods())
             .withHosts(hosts);
   }
 

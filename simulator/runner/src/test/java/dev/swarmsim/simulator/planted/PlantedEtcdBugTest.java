@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.planted;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
@@ -77,5 +78,14 @@ class PlantedEtcdBugTest {
   @MethodSource("firstSeeds")
   void firstSeedsPassWithoutABug(long seed) throws ScenarioException {
     assertEquals("", new KubeCampaignTrial.OfEtcd().apply(seed), "seed " + seed);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("firstSeeds")
+  void firstSeedsPassOnStaticPods(long seed) throws ScenarioException {
+    String campaign = DefaultCampaign.named(DefaultCampaign.KUBEADM).orElseThrow();
+
+    assertTrue(campaign.contains("static-pods: true"));
+    assertEquals("", new KubeCampaignTrial(campaign).apply(seed), "seed " + seed);
   }
 }

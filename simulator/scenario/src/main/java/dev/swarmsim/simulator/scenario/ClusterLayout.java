@@ -16,12 +16,14 @@ public final class ClusterLayout {
   private final NodeGroup workers;
   private final NodeGroup spares;
   private final OrchestratorProfile orchestrator;
+  private final boolean staticPods;
 
   private ClusterLayout(Builder from) {
     managers = from.managers;
     workers = from.workers;
     spares = from.spares;
     orchestrator = from.orchestrator;
+    staticPods = from.staticPods;
   }
 
   /** Returns these machines as a swarm. */
@@ -52,7 +54,8 @@ public final class ClusterLayout {
         .managers(managers)
         .workers(workers)
         .spares(spares)
-        .orchestrator(orchestrator);
+        .orchestrator(orchestrator)
+        .staticPods(staticPods);
   }
 
   /** Returns the managers: m1, m2, ..., or under Kubernetes cp1, cp2, ... */
@@ -84,9 +87,25 @@ public final class ClusterLayout {
     return managers.host().origin();
   }
 
-  /** Returns the same machines with another orchestrator. */
+  /**
+   * Returns whether kubelets run the control plane of Kubernetes, as under kubeadm. Otherwise its
+   * programs are system services.
+   */
+  public boolean staticPods() {
+    return staticPods;
+  }
+
+  /** Returns the same machines with or without {@link #staticPods()}. */
+  public ClusterLayout withStaticPods(boolean value) {
+    return but().staticPods(value).build();
+  }
+
+  /** Returns the same machines with another orchestrator. Static pods stay only if it has them. */
   public ClusterLayout runBy(OrchestratorProfile other) {
-    return but().orchestrator(other).build();
+    return but()
+        .orchestrator(other)
+        .staticPods(staticPods && other.has(Capability.ETCD_TOOLS))
+        .build();
   }
 
   /** Returns this cluster with other spare machines. */
@@ -107,6 +126,8 @@ public final class ClusterLayout {
                         own ->
                             "the file was imported from %s, and cannot run on %s"
                                 .formatted(own.title(), orchestrator.title())))
+        .or(() -> refusal(staticPods, Capability.ETCD_TOOLS, "\"static-pods\""))
+        .or(this::problemOfStaticPods)
         .or(() -> refusal(spares.count() > 0, Capability.SPARE_NODES, "\"spare\""))
         .or(
             () ->
@@ -132,6 +153,12 @@ public final class ClusterLayout {
                         "%s can have at most %d nodes, not %d"
                             .formatted(orchestrator.title(), orchestrator.maxNodes(), machines))
                     .filter(problem -> machines > orchestrator.maxNodes()));
+  }
+
+  private Optional<String> problemOfStaticPods() {
+    return imported()
+        .filter(file -> staticPods && file.isManaged())
+        .map(file -> "a provider manages this cluster's control plane, so that has no static pods");
   }
 
   private Optional<String> refusal(boolean needed, Capability capability, String subject) {
@@ -190,7 +217,7 @@ public final class ClusterLayout {
   }
 
   private List<Object> fields() {
-    return List.of(managers, workers, spares, orchestrator);
+    return List.of(managers, workers, spares, orchestrator, staticPods);
   }
 
   @Override
@@ -214,6 +241,7 @@ public final class ClusterLayout {
     private NodeGroup workers;
     private NodeGroup spares;
     private OrchestratorProfile orchestrator = OrchestratorProfile.SWARM;
+    private boolean staticPods;
 
     private Builder() {}
 
@@ -237,6 +265,12 @@ public final class ClusterLayout {
     /** Sets {@link ClusterLayout#spares()}. */
     public Builder spares(NodeGroup value) {
       spares = value;
+      return this;
+    }
+
+    /** Sets {@link ClusterLayout#staticPods()}. */
+    public Builder staticPods(boolean value) {
+      staticPods = value;
       return this;
     }
 

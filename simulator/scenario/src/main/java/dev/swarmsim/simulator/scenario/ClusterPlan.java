@@ -34,6 +34,10 @@ public record ClusterPlan(NodeGroup managers, NodeGroup workers, NodeGroup spare
       throw new IllegalArgumentException(
           "a Scenario cannot have the orchestrator %s; use a ScenarioSpec, as from ScenarioReader.readSpec"
               .formatted(orchestrator));
+    } else if (layout.staticPods()) {
+      throw new IllegalArgumentException(
+          "a Scenario cannot hold the key static-pods; use a ScenarioSpec, as from"
+              + " ScenarioReader.readSpec");
     }
     Optional<String> label =
         Optional.of(orchestrator.name()).filter(name -> !orchestrator.isDefault());

@@ -29,6 +29,11 @@ public interface ImportedCluster {
     return this;
   }
 
+  /** Returns whether a provider runs the control plane, on machines that are no nodes. */
+  default boolean isManaged() {
+    return false;
+  }
+
   /** Returns the names of the services. */
   List<String> serviceNames();
 

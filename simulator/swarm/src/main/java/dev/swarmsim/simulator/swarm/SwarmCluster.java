@@ -208,7 +208,8 @@ public final class SwarmCluster implements SimCluster {
         new MachineAccess(
             platform.files(),
             platform.network().outside(),
-            Optional.of(new SwarmDirectory(world, machine))));
+            Optional.of(new SwarmDirectory(world, machine)),
+            Optional.empty()));
   }
 
   @Override

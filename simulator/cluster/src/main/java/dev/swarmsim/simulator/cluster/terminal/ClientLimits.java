@@ -32,15 +32,25 @@ final class ClientLimits {
 
   private ClientLimits() {}
 
-  /** Returns what a command that has ended would have needed, as a sentence. */
+  /**
+   * Returns what a command that has ended would have needed, as a sentence.
+   *
+   * @param staticPods whether etcd has a pod, which reports by itself what it cannot run
+   */
   static Optional<String> reachedBy(
-      String client, List<String> words, CommandClient.Result result) {
+      String client, List<String> words, CommandClient.Result result, boolean staticPods) {
     if (result.exitCode() == ShellLine.INTERRUPTED) {
       return Optional.empty();
     }
     boolean kubectl = client.equals("kubectl");
     Optional<String> error = result.exitCode() == 0 ? Optional.empty() : error(result);
-    if (!waitsForContainer(kubectl, words)) {
+    boolean inEtcd =
+        staticPods
+            && kubectl
+            && words.contains("exec")
+            && beforeCommand(true, words).stream()
+                .anyMatch(word -> word.matches("(pods?/)?etcd-.*"));
+    if (inEtcd || !waitsForContainer(kubectl, words)) {
       return error;
     }
     return commandsInContainer(kubectl, words)

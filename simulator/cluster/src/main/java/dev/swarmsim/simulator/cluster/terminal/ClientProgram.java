@@ -60,6 +60,10 @@ final class ClientProgram implements CommandConsole {
 
   private CompletableFuture<Integer> run() {
     DOCKER_VARIABLES.forEach(this::requireUsualValue);
+    machine
+        .system()
+        .flatMap(own -> own.noteOnCommand(call.name(), call.arguments()))
+        .ifPresent(call::note);
     if (call.isRedirected() || !call.variables().equals(machine.logins().environment())) {
       machine.line().usedShell();
     }
@@ -80,7 +84,8 @@ final class ClientProgram implements CommandConsole {
 
   /** Ends the line if the client lacks something, as the shell does for its own programs. */
   private CompletableFuture<Integer> end(CommandClient.Result result) {
-    Optional<String> lacking = ClientLimits.reachedBy(call.name(), call.arguments(), result);
+    Optional<String> lacking =
+        ClientLimits.reachedBy(call.name(), call.arguments(), result, machine.system().isPresent());
     if (lacking.isEmpty()) {
       return CompletableFuture.completedFuture(result.exitCode());
     }
@@ -159,6 +164,16 @@ final class ClientProgram implements CommandConsole {
     Optional<String> own = withFiles(() -> call.files().text(path));
     own.ifPresent(text -> machine.line().read(path, text));
     return own.or(() -> besideScenario(path).flatMap(machine.terminal().besideScenario()::content));
+  }
+
+  @Override
+  public Optional<String> peek(String path) {
+    return withFiles(() -> call.files().text(path));
+  }
+
+  @Override
+  public String resolve(String path) {
+    return call.files().resolve(path);
   }
 
   @Override

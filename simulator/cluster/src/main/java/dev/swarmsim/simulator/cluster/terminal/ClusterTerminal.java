@@ -157,7 +157,9 @@ public final class ClusterTerminal implements ShellClient {
       problem = Optional.of(MAX_RUNNING + " lines are still running; end one with Ctrl-C");
     } else {
       running.add(line);
-      line.start(new TerminalMachine(this, line, machine));
+      line.start(
+          new TerminalMachine(this, line, machine),
+          () -> disks.values().stream().flatMap(own -> own.takeNotes().stream()).toList());
       return line;
     }
     problem.ifPresent(why -> line.write("swarmsim: " + why + "\n", true));

@@ -1,7 +1,9 @@
 package dev.swarmsim.simulator.cluster.terminal;
 
+import dev.swarmsim.simulator.cluster.MachineSystem;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -9,7 +11,8 @@ import java.util.Set;
  * A machine's network, which refuses the ports that are open in reality and that no tool reaches
  * here.
  */
-record GuardedNetwork(ContainerNetwork network) implements ContainerNetwork {
+record GuardedNetwork(ContainerNetwork network, Optional<MachineSystem> system)
+    implements ContainerNetwork {
   private static final Set<Integer> DAEMON_PORTS =
       Set.of(
           22, 2375, 2376, 2377, 2379, 2380, 2381, 6443, 7946, 10248, 10249, 10250, 10256, 10257,
@@ -42,6 +45,10 @@ record GuardedNetwork(ContainerNetwork network) implements ContainerNetwork {
 
   @Override
   public Attempt connect(String address, int port) {
+    Optional<Attempt> ofDaemon = system.flatMap(own -> own.connect(address, port));
+    if (ofDaemon.isPresent()) {
+      return ofDaemon.get();
+    }
     Attempt attempt = network.connect(address, port);
     if (DAEMON_PORTS.contains(port) && !(attempt instanceof Accepted)) {
       throw new IllegalArgumentException(

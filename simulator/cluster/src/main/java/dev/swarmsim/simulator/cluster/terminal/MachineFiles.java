@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.cluster.terminal;
 
 import dev.swarmsim.simulator.cluster.MachineAccess;
+import dev.swarmsim.simulator.cluster.MachineSystem;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileLayer;
@@ -11,6 +12,7 @@ import dev.swarmsim.simulator.container.shell.FileAccessException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -81,6 +83,13 @@ final class MachineFiles implements FileStore {
   private final Quota quota;
   private final HostFiles host;
   private final Optional<StateFiles> state;
+  private final Optional<MachineSystem> system;
+
+  /** The system files that have changed since the last {@link #takeNotes}. */
+  private final Set<String> changed = new TreeSet<>();
+
+  /** The generation of the machine's files that has its home directory. */
+  private int furnished = -1;
 
   /** The size of each entry that a shell has written. */
   private final Map<String, Long> sizes = new TreeMap<>();
@@ -95,6 +104,7 @@ final class MachineFiles implements FileStore {
     this.quota = quota;
     Optional<MachineAccess> access = cluster.access(machine);
     this.host = access.map(MachineAccess::files).orElseGet(HostFiles::new);
+    this.system = access.flatMap(MachineAccess::system);
     this.state =
         access
             .flatMap(MachineAccess::state)
@@ -109,12 +119,35 @@ final class MachineFiles implements FileStore {
     return state;
   }
 
+  Optional<MachineSystem> system() {
+    return system;
+  }
+
+  /** Returns what is not simulated of the changes since the last call. */
+  List<String> takeNotes() {
+    List<String> notes = changed.isEmpty() ? List.of() : system.orElseThrow().notesOn(changed);
+    changed.clear();
+    return notes;
+  }
+
+  private boolean isSimulated(String path) {
+    return system.filter(own -> own.simulates(path)).isPresent();
+  }
+
+  private String exported(String content) {
+    return system.map(own -> own.exported(content)).orElse(content);
+  }
+
   /** Returns the paths of the user's files and directories. Unlike a read, it changes nothing. */
   Stream<String> ownPaths() {
     FileStore files = host.store();
-    return files.has(ShellLogins.HOME)
-        ? files.paths("/").stream()
-        : home.keySet().stream().map(path -> UnixPaths.resolve(ShellLogins.HOME, path));
+    Stream<String> unwritten =
+        furnished == host.generation()
+            ? Stream.empty()
+            : home.keySet().stream().map(path -> UnixPaths.resolve(ShellLogins.HOME, path));
+    return Stream.concat(
+        unwritten,
+        files.paths("/").stream().filter(path -> !UnixPaths.isIn(path, "/var/lib/kubelet/pods")));
   }
 
   /** Refuses further uses of a path whose content a tool keeps outside these files. */
@@ -129,7 +162,8 @@ final class MachineFiles implements FileStore {
       throw new IllegalArgumentException(isOff(machine));
     }
     FileStore files = host.store();
-    if (!files.has(ShellLogins.HOME)) {
+    if (furnished != host.generation()) {
+      furnished = host.generation();
       furnish(files);
     }
     if (state.filter(own -> own.contains(path)).isPresent()) {
@@ -141,15 +175,19 @@ final class MachineFiles implements FileStore {
             throw new IllegalArgumentException(root + ": " + why);
           }
         });
-    boolean system =
+    boolean ofSystem =
         SYSTEM.stream().anyMatch(root -> UnixPaths.isIn(path, root))
             && !UnixPaths.isIn(path, VOLUMES)
+            && !isSimulated(path)
             && state.filter(own -> own.isBeside(path)).isEmpty();
-    if (system && (writes || !files.has(path))) {
+    if (ofSystem && (writes || !files.has(path))) {
       throw new IllegalArgumentException(
           path
-              + " is not simulated; a machine has only the files that you create, as in /root and"
-              + " /tmp");
+              + " is not simulated; "
+              + (path.matches("/etc/kubernetes.*|/var/lib/etcd.*")
+                  ? "a machine has kubeadm's files only with serve --static-pods, or the key"
+                      + " static-pods"
+                  : "keep your own files in /root or /tmp"));
     }
     return files;
   }
@@ -181,6 +219,9 @@ final class MachineFiles implements FileStore {
     long bytes = Math.max(before, ENTRY_BYTES + change.path().length()) + change.text().length();
     reserve(change.path(), change.kind() == FileChange.Kind.DELETE ? 0 : bytes);
     files.apply(change);
+    if (isSimulated(change.path())) {
+      changed.add(change.path());
+    }
   }
 
   private void reserve(String path, long bytes) {
@@ -197,7 +238,7 @@ final class MachineFiles implements FileStore {
   public Optional<String> text(String path) {
     return path.equals("/etc/hostname")
         ? Optional.of(machine + "\n")
-        : isDirectory(path) ? Optional.empty() : store(path, false).text(path);
+        : isDirectory(path) ? Optional.empty() : store(path, false).text(path).map(this::exported);
   }
 
   private boolean isDirectory(String path) {
@@ -227,8 +268,15 @@ final class MachineFiles implements FileStore {
 
   @Override
   public SortedMap<String, String> snapshot(String root) {
+    SortedMap<String, String> entries = moving(root);
+    entries.replaceAll((path, content) -> exported(content));
+    return entries;
+  }
+
+  @Override
+  public SortedMap<String, String> moving(String root) {
     if (!UnixPaths.isIn(root, VOLUMES)
-        && SYSTEM.stream().anyMatch(system -> UnixPaths.isIn(system, root))) {
+        && SYSTEM.stream().anyMatch(directory -> UnixPaths.isIn(directory, root))) {
       throw new IllegalArgumentException(root + " has system files, which are not simulated");
     }
     return root.equals("/etc/hostname")

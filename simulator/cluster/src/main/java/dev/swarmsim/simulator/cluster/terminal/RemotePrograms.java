@@ -24,7 +24,7 @@ final class RemotePrograms {
   private static final Pattern REMOTE_PATH = Pattern.compile("([^/:]+):(.*)");
 
   /** The options that only concern keys, prompts and terminals. */
-  private static final String HARMLESS = "i= o= q t T ";
+  private static final String HARMLESS = "i= o= q t T A ";
 
   private RemotePrograms() {}
 

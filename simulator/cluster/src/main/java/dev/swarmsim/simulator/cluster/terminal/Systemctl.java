@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 /** {@code systemctl} and {@code service}: other spellings of the faults stop, kill and restart. */
 final class Systemctl {
   private static final int INACTIVE = 3;
+  private static final int NO_UNIT = 4;
+  private static final int NOT_INSTALLED = 5;
   private static final long POLL_NANOS = 100_000_000;
   private static final long START_NANOS = 1_000_000_000;
   private static final String ENGINE = "Engine";
@@ -20,7 +22,7 @@ final class Systemctl {
   private Systemctl(ProgramCall call) {
     this.call = call;
     this.machine = TerminalMachine.of(call);
-    this.programs = machine.cluster().infrastructure().node(machine.name()).programs();
+    this.programs = machine.cluster().infrastructure().node(machine.name()).services();
   }
 
   /** Returns whether a line is Linux's {@code service}, and not Docker's without its first word. */
@@ -34,14 +36,17 @@ final class Systemctl {
 
   static CompletableFuture<Integer> run(ProgramCall call) {
     List<String> words =
-        new ToolOptions(call.arguments(), "no-pager l,full").operands(1, Integer.MAX_VALUE);
+        new ToolOptions(call.arguments(), "no-pager l,full now").operands(1, Integer.MAX_VALUE);
     if (words.equals(List.of("daemon-reload"))) {
-      // No unit file can have changed, since /etc and /lib are refused.
+      // No unit file can have changed, since their directories are refused.
       return CompletableFuture.completedFuture(0);
     }
-    ToolOptions.require(words.getFirst().matches(VERBS + "|is-active"), words.getFirst());
+    ToolOptions.require(
+        words.getFirst().matches(VERBS + "|is-active|is-enabled|enable"), words.getFirst());
     ToolOptions.require(words.size() > 1, "a call without a unit");
-    return new Systemctl(call).run(words.getFirst(), words.subList(1, words.size()));
+    boolean starts = words.getFirst().equals("enable") && call.arguments().contains("--now");
+    return new Systemctl(call)
+        .run(starts ? "start" : words.getFirst(), words.subList(1, words.size()));
   }
 
   private CompletableFuture<Integer> run(String verb, List<String> units) {
@@ -64,14 +69,29 @@ final class Systemctl {
   private CompletableFuture<Integer> run(String verb, String unit) {
     String program =
         unit.equals("docker") || (unit.equals("containerd") && programs.size() > 1) ? ENGINE : unit;
-    if (!programs.contains(program) || unit.equals(ENGINE)) {
+    if (!programs.contains(program)
+        && machine.cluster().infrastructure().node(machine.name()).programs().contains(program)) {
+      return CompletableFuture.completedFuture(notFound(verb, unit));
+    } else if (!programs.contains(program) || unit.equals(ENGINE)) {
       List<String> known = programs.stream().map(name -> name.replace(ENGINE, "docker")).toList();
       throw new IllegalArgumentException(
           "the unit %s is not simulated; %s has %s"
               .formatted(unit, machine.name(), String.join(", ", known)));
     }
     boolean active = machine.hardware().process(program).isPresent();
-    if (verb.equals("is-active")) {
+    if (verb.contains("enable")) {
+      // Each unit starts with its machine, and none can be disabled.
+      call.print(verb.equals("enable") ? "" : "enabled\n");
+      return CompletableFuture.completedFuture(0);
+    } else if (verb.matches("is-active|status")
+        && machine.system().filter(own -> own.keepsFailing(program)).isPresent()) {
+      call.print(
+          verb.equals("status")
+              ? "● %s.service\n     Active: activating (auto-restart) (Result: exit-code)\n"
+                  .formatted(unit)
+              : "activating\n");
+      return CompletableFuture.completedFuture(INACTIVE);
+    } else if (verb.equals("is-active")) {
       call.print(active ? "active\n" : "inactive\n");
     } else if (verb.equals("status")) {
       call.print(
@@ -88,6 +108,17 @@ final class Systemctl {
           : stopped.thenCompose(unused -> start(program));
     }
     return CompletableFuture.completedFuture(active ? 0 : INACTIVE);
+  }
+
+  /** Reports a program that is no service, because a kubelet runs it. */
+  private int notFound(String verb, String unit) {
+    boolean asks = verb.matches("status|is-.*");
+    call.printError(
+        asks
+            ? "Unit %s.service could not be found.\n".formatted(unit)
+            : "Failed to %1$s %2$s.service: Unit %2$s.service not found.\n".formatted(verb, unit));
+    call.note("%s is a static pod; see crictl ps, and /etc/kubernetes/manifests".formatted(unit));
+    return asks ? NO_UNIT : NOT_INSTALLED;
   }
 
   /** Like systemd, returns only when the daemon has had the time to read its state. */

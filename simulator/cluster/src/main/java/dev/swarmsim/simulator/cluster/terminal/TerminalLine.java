@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A line or a pasted block in the terminal: its output so far, and what it has used. */
@@ -104,7 +105,8 @@ public final class TerminalLine {
     return listener;
   }
 
-  void start(ShellMachine machine) {
+  /** Starts it; the supplier has the notes that end its output. */
+  void start(ShellMachine machine, Supplier<List<String>> notes) {
     needsShell =
         ShellLine.problem(text).isPresent() || !ScriptCommands.isPlain(ShellLine.read(text));
     shell = Optional.of(ShellLine.start(machine, text, this::write));
@@ -115,6 +117,7 @@ public final class TerminalLine {
             .whenComplete(
                 (status, bug) -> {
                   if (bug == null) {
+                    notes.get().forEach(note -> write("swarmsim: " + note + "\n", true));
                     end(status);
                   } else {
                     result.completeExceptionally(bug);

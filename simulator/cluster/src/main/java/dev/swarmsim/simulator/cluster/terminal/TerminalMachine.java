@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.cluster.terminal;
 
+import dev.swarmsim.simulator.cluster.MachineSystem;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.container.shell.MachineProgram;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
@@ -7,10 +8,12 @@ import dev.swarmsim.simulator.container.shell.ShellMachine;
 import dev.swarmsim.simulator.container.shell.ShellState;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.machine.SimMachine;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** A machine, as the shell of one line sees it. */
@@ -36,6 +39,10 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
 
   ShellLogins logins() {
     return terminal.logins(name);
+  }
+
+  Optional<MachineSystem> system() {
+    return files().system();
   }
 
   SimMachine hardware() {
@@ -64,7 +71,8 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
             .access(name)
             .orElseThrow(
                 () -> new IllegalArgumentException("these machines have no network for tools"))
-            .network());
+            .network(),
+        system());
   }
 
   @Override
@@ -72,12 +80,15 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
     if (!Programs.hasStep(cluster().orchestrator(), words)) {
       line.usedShell();
     }
-    return Programs.find(cluster().orchestrator(), words);
+    return Programs.find(cluster().orchestrator(), words)
+        .or(() -> system().map(own -> own.programs().get(words.getFirst())));
   }
 
   @Override
   public Set<String> programs() {
-    return Programs.names(cluster().orchestrator());
+    var names = new TreeSet<>(Programs.names(cluster().orchestrator()));
+    system().ifPresent(own -> names.addAll(own.programs().keySet()));
+    return names;
   }
 
   @Override
@@ -92,6 +103,11 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
       return Optional.of(
           "this cluster runs %s, whose client is %s; for another, choose Start over in the menu"
               .formatted(cluster().orchestrator().title(), client));
+    } else if (first.matches("crictl|journalctl")
+        && cluster().orchestrator().has(Capability.ETCD_TOOLS)) {
+      return Optional.of(
+          "only a cluster with static pods has it; serve one with --static-pods, or set"
+              + " \"static-pods: true\" under \"cluster\"");
     } else if (first.equals("history")) {
       return Optional.of("the arrow keys recall earlier lines");
     } else if (first.matches("apt|apt-get|apt-mark|yum|dnf|apk|snap")) {

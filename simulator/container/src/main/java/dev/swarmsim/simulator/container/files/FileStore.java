@@ -25,4 +25,9 @@ public interface FileStore {
 
   /** Returns a copy of the entries at or below a path. */
   SortedMap<String, String> snapshot(String root);
+
+  /** Like {@link #snapshot}, for entries that are written elsewhere and then removed here. */
+  default SortedMap<String, String> moving(String root) {
+    return snapshot(root);
+  }
 }

@@ -20,6 +20,8 @@ public final class HostFiles {
   /** The directories of all volumes. They are kept apart, since a volume without entries is new. */
   private final FileLayer volumes = new FileLayer(Map.of());
 
+  private int generation;
+
   /**
    * A directory whose files are on a server. It receives the changes by the server's other clients.
    */
@@ -170,6 +172,7 @@ public final class HostFiles {
 
   /** Deletes a directory tree that no container mounts. Files on a server stay there. */
   public void removeAll(String root) {
+    generation += root.equals("/") ? 1 : 0;
     files.removeAll(root);
     volumes.removeAll(root);
     for (Remote remote : List.copyOf(remotes.values())) {
@@ -177,6 +180,11 @@ public final class HostFiles {
         remote.server.unwatch(remotes.remove(remote.mountPoint));
       }
     }
+  }
+
+  /** Returns how often all files have been removed, as for a new machine. */
+  public int generation() {
+    return generation;
   }
 
   /** Returns the contents of the files in a directory tree, by path. */

@@ -272,6 +272,13 @@ public final class FileTree {
     return entries;
   }
 
+  /** Like {@link #snapshot(String)}, for entries that are about to be moved. */
+  public SortedMap<String, String> moving(String path) {
+    SortedMap<String, String> entries = files.moving(resolve(path));
+    entries.forEach((entry, text) -> shell.work().counted(entry + text));
+    return entries;
+  }
+
   Map<String, String> snapshot() {
     return files.snapshot("/");
   }

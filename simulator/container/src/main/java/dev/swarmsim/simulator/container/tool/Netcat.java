@@ -11,7 +11,7 @@ final class Netcat implements NetworkTool {
 
   Netcat(List<String> arguments) {
     var options = new ToolOptions(arguments, "z v w=");
-    ToolOptions.require(options.has("z"), "-z");
+    ToolOptions.require(options.has("z"), "a connection without -z");
     host = options.operands(2, 2).getFirst();
     port = ToolOptions.count(options.operands().getLast());
     verbose = options.has("v");

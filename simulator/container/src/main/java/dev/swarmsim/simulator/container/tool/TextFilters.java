@@ -46,20 +46,19 @@ public final class TextFilters {
   }
 
   private static TextFilter end(List<String> words, boolean head) {
-    var options = new ToolOptions(ToolOptions.withNumberAs("-n", words), "n,lines= c,bytes=");
+    var options =
+        new ToolOptions(ToolOptions.withNumberAs("-n", words), "n,lines= c,bytes= q,quiet");
     String amount = options.text("c").or(() -> options.text("n")).orElse("10");
     // With this sign, the number counts from the other end.
     boolean fromOtherEnd = amount.startsWith(head ? "-" : "+");
     int count = ToolOptions.count(amount.replaceFirst("^[-+]", ""));
-    return new TextFilter(
-        options.operands(0, 1),
-        1,
-        inputs -> {
-          String text = inputs.getFirst().text();
+    Function<TextFilter.Input, String> part =
+        input -> {
+          String text = input.text();
           ToolOptions.require(
               !options.has("c") || FileContent.sizeBytes(text) == text.length(),
               "-c with other text than ASCII");
-          List<String> lines = inputs.getFirst().lines();
+          List<String> lines = input.lines();
           int size = options.has("c") ? text.length() : lines.size();
           int cut = head == fromOtherEnd ? size - count : head ? count : count - 1;
           cut = Math.max(0, Math.min(size, cut));
@@ -68,8 +67,25 @@ public final class TextFilters {
                   ? cut
                   : lines.subList(0, cut).stream().mapToInt(String::length).sum() + cut;
           at = Math.min(at, text.length());
-          return new TextFilter.Output(head ? text.substring(0, at) : text.substring(at), 0);
-        });
+          return head ? text.substring(0, at) : text.substring(at);
+        };
+    boolean named = options.operands().size() > 1 && !options.has("q");
+    return new TextFilter(
+        options.operands(),
+        1,
+        inputs ->
+            new TextFilter.Output(
+                inputs.stream()
+                    .map(
+                        input ->
+                            (named
+                                    ? "==> "
+                                        + input.name().replaceFirst("^-$", "standard input")
+                                        + " <==\n"
+                                    : "")
+                                + part.apply(input))
+                    .collect(Collectors.joining(named ? "\n" : "")),
+                0));
   }
 
   private static TextFilter uniq(List<String> words) {

@@ -17,25 +17,32 @@ public final class Copy {
   static int run(ProgramCall call, boolean move) {
     var options =
         new ToolOptions(
-            call.arguments(), "f,force i v,verbose" + (move ? "" : " r,R,a,recursive,archive p"));
+            call.arguments(),
+            "f,force i v,verbose T,no-target-directory"
+                + (move ? "" : " r,R,a,recursive,archive p"));
     List<String> operands = options.operands();
     if (operands.size() < 2) {
       return call.fail("missing file operand");
     }
     FileTree files = call.files();
     String target = operands.getLast();
-    if (operands.size() > 2 && !files.isDirectory(target)) {
+    if (operands.size() > 2 && options.has("T")) {
+      return call.fail("extra operand '%s'".formatted(operands.get(2)));
+    } else if (operands.size() > 2 && !files.isDirectory(target)) {
       return call.fail("target '%s': Not a directory".formatted(target));
     }
     return FileUtilities.each(
         call,
         operands.subList(0, operands.size() - 1),
         source -> {
-          String to = destination(files, source, target);
-          ToolOptions.require(!options.has("i") || !files.exists(to), "the question of -i");
+          String to = options.has("T") ? target : destination(files, source, target);
+          // If both have the same content, the answer to the question changes nothing.
+          boolean isSame = !move && files.isFile(to) && files.text(to).equals(files.text(source));
+          ToolOptions.require(
+              !options.has("i") || !files.exists(to) || isSame, "the question of -i");
           ToolOptions.require(
               !options.has("v") || move || !files.isDirectory(source), "-v for a directory");
-          SortedMap<String, String> entries = read(files, source, move || options.has("r"));
+          SortedMap<String, String> entries = read(files, source, move || options.has("r"), move);
           FileUtilities.check(
               !UnixPaths.isIn(files.resolve(to), files.resolve(source)),
               "copy",
@@ -69,6 +76,11 @@ public final class Copy {
    * @return the contents by the rest of their paths, which is empty for a file
    */
   public static SortedMap<String, String> read(FileTree files, String source, boolean recursive) {
+    return read(files, source, recursive, false);
+  }
+
+  private static SortedMap<String, String> read(
+      FileTree files, String source, boolean recursive, boolean move) {
     FileUtilities.requireFound(files.exists(source), "stat", source);
     var entries = new TreeMap<String, String>();
     if (files.isDirectory(source)) {
@@ -78,7 +90,8 @@ public final class Copy {
       entries.put("/", "");
     }
     int length = files.resolve(source).replaceFirst("/$", "").length();
-    files.snapshot(source).forEach((path, content) -> entries.put(path.substring(length), content));
+    (move ? files.moving(source) : files.snapshot(source))
+        .forEach((path, content) -> entries.put(path.substring(length), content));
     return entries;
   }
 

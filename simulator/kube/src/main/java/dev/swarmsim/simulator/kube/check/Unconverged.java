@@ -84,7 +84,10 @@ public record Unconverged(ObjectCache objects, List<PodHost> healed) {
                 unless(
                     objects
                         .find(ApiKind.POD, one.pod().key())
-                        .filter(pod -> pod.uid().equals(one.pod().uid()))
+                        .filter(
+                            pod ->
+                                pod.uid().equals(one.pod().uid())
+                                    || pod.annotations().value(Pods.MIRROR).equals(one.pod().uid()))
                         .isPresent(),
                     one.host().name() + " runs a pod that does not exist"));
   }

@@ -26,6 +26,7 @@ import dev.swarmsim.simulator.kube.PodState;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.explain.NodeOutlook;
 import dev.swarmsim.simulator.kube.explain.PodObstacles;
+import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.machine.SimProcess;
@@ -81,7 +82,8 @@ public final class KubeDrawing implements ObjectDrawing {
 
   private Set<String> lostNodes = Set.of();
 
-  private record Program(String name, String state, boolean leads) {}
+  private record Program(
+      String name, String state, boolean leads, boolean isPod, boolean forbids) {}
 
   public KubeDrawing(DiagramRows rows, DiagramWorkloads workloads, KubeSoftware cluster) {
     this.rows = rows;
@@ -185,6 +187,10 @@ public final class KubeDrawing implements ObjectDrawing {
   }
 
   private void pod(Tree pod, boolean removed) {
+    if (cluster.isPlanePod(pod)) {
+      // It is drawn as a process of its machine.
+      return;
+    }
     PodState state = PodState.of(pod).orElseThrow();
     if (removed || Pods.isFinished(pod)) {
       if (rows.has("task", pod.uid())) {
@@ -375,6 +381,8 @@ public final class KubeDrawing implements ObjectDrawing {
                             .put("name", one.name())
                             .put("state", one.state())
                             .put("leads", one.leads())
+                            .putIfAny("pod", one.isPod())
+                            .putIfAny("forbids", one.forbids())
                             .build())
                 .toList());
       }
@@ -384,8 +392,17 @@ public final class KubeDrawing implements ObjectDrawing {
   private Program process(KubeNode node, String program) {
     Optional<SimProcess> process = node.host().machine().process(program);
     boolean etcd = program.equals(KubeNode.ETCD);
+    boolean server = program.equals(KubeNode.API_SERVER);
+    boolean failing =
+        node.kubeadm()
+            .filter(
+                own ->
+                    server
+                        ? node.apiServer().isEmpty()
+                        : program.equals(KubeNode.KUBELET) && own.kubeletError().isPresent())
+            .isPresent();
     String state =
-        process.isEmpty()
+        process.isEmpty() || failing
             ? "down"
             : process.get().paused() ? "paused" : etcd && node.etcd().isEmpty() ? "down" : "up";
     boolean leads =
@@ -393,7 +410,12 @@ public final class KubeDrawing implements ObjectDrawing {
             ? node.etcd().filter(member -> member.raft().role() == Effect.Role.LEADER).isPresent()
                 && !cluster.etcd().isOutsider(node.host().name())
             : node.leading().contains(program);
-    return new Program(program, state, leads && state.equals("up"));
+    return new Program(
+        program,
+        state,
+        leads && state.equals("up"),
+        node.isStaticPod(program),
+        server && node.apiServer().filter(ApiServerProcess::forbidsAdmin).isPresent());
   }
 
   @Override

@@ -25,6 +25,7 @@ final class DataDirectory {
 
   private List<EtcdPeer> formerPeers = List.of();
   private boolean removed;
+  private int starts;
 
   /**
    * @param directory the name of the log's directory on the disk
@@ -56,7 +57,8 @@ final class DataDirectory {
   }
 
   EtcdPod.Copy asCopy(String name) {
-    return new EtcdPod.Copy(name, group.history().number(), appliedIndex);
+    // A restored directory that has never been used is as old as its snapshot.
+    return new EtcdPod.Copy(name, starts == 0 ? -1 : group.history().number(), appliedIndex);
   }
 
   /** Returns the member as it was when the directory was created. Its ids never change. */
@@ -81,6 +83,18 @@ final class DataDirectory {
   void markRemoved() {
     removed = true;
   }
+
+  /** Counts a start of its member. */
+  void started() {
+    starts++;
+  }
+
+  /** Returns what is the same for as long as its content is. */
+  Version version() {
+    return new Version(starts, appliedIndex);
+  }
+
+  record Version(int starts, long appliedIndex) {}
 
   void applied(long index) {
     appliedIndex = Math.max(appliedIndex, index);

@@ -208,7 +208,7 @@ final class EtcdBootstrap {
     return world.events().begin(origin, parent, forkRevision, store);
   }
 
-  private DurableState logOf(EtcdState state, LogPosition last) {
+  DurableState logOf(EtcdState state, LogPosition last) {
     return new DurableState(
         new HardState(last.term(), Optional.empty(), last.index()),
         Optional.of(new Snapshot(last, configuration(state.table()), state.encode())),
@@ -219,7 +219,7 @@ final class EtcdBootstrap {
    * Gives a pod the data for {@code --force-new-cluster}: it drops the entries that it does not
    * know to be committed, and removes all other members. Its own id and the cluster's stay.
    */
-  DataDirectory forced(EtcdPod pod, EtcdFlags flags, DataDirectory data) {
+  DataDirectory forced(EtcdPod pod, EtcdFlags flags, DataDirectory data, String origin) {
     DataDirectory.Committed committed = data.read();
     MemberTable table = committed.state().table();
     Optional<EtcdPeer> self = table.member(data.self().id());
@@ -232,11 +232,7 @@ final class EtcdBootstrap {
     verify(pod, data.group().history(), store);
     MemberTable alone = table.forcedBy(self.orElse(data.self()).numbered(world.nextNumber()));
     StoreHistory history =
-        history(
-            "the forced new cluster on " + pod.machine(),
-            Optional.of(data.group().history()),
-            store.revision(),
-            store);
+        history(origin, Optional.of(data.group().history()), store.revision(), store);
     EtcdGroup group = world.add(history, data.group().clusterId(), alone);
     // etcd appends one entry for each member that it removes.
     var last =

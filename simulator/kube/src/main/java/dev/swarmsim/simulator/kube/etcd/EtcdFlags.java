@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.etcd;
 
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.simulator.scenario.Settings;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +28,8 @@ public record EtcdFlags(SortedMap<String, String> values) {
   public static final String DEFAULT_DATA_DIR = "/var/lib/etcd";
   public static final String DEFAULT_TOKEN = "etcd-cluster";
 
+  private static final long MAX_ELECTION_MILLIS = 50_000;
+
   public EtcdFlags {
     values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
   }
@@ -46,6 +49,46 @@ public record EtcdFlags(SortedMap<String, String> values) {
         .with(HEARTBEAT, Long.toString(heartbeatMillis))
         .with(ELECTION, Long.toString(heartbeatMillis * timing.electionTicks()))
         .with(PRE_VOTE, Boolean.toString(timing.preVote()));
+  }
+
+  /** Returns etcd's own defaults, which hold for each flag that a manifest leaves out. */
+  public static EtcdFlags defaults(String name) {
+    return of(name, "http://localhost:2380", Settings.docker().ofEtcd())
+        .with(DATA_DIR, name + ".etcd");
+  }
+
+  /** Throws an {@link EtcdException} for what etcd rejects before it reads its data. */
+  public void check(EtcdUrls urls) {
+    long heartbeat = millis(HEARTBEAT);
+    long election = millis(ELECTION);
+    if (heartbeat == 0) {
+      throw new EtcdException("--heartbeat-interval must be >0 (set to 0ms)");
+    } else if (5 * heartbeat > election) {
+      throw new EtcdException(
+          "--election-timeout[%dms] should be at least as 5 times as --heartbeat-interval[%dms]"
+              .formatted(election, heartbeat));
+    } else if (election > MAX_ELECTION_MILLIS) {
+      throw new EtcdException(
+          "--election-timeout[%dms] is too long, and should be set less than %dms"
+              .formatted(election, MAX_ELECTION_MILLIS));
+    } else if (!text(STATE).matches("new|existing")) {
+      throw new EtcdException(
+          "invalid value \"%s\" for flag -initial-cluster-state: use new or existing"
+              .formatted(text(STATE)));
+    } else if (text(NAME).isEmpty() || text(DATA_DIR).isEmpty()) {
+      throw new EtcdException("--name and --data-dir cannot be empty");
+    }
+    urls.cluster(text(CLUSTER));
+    urls.canonical(text(PEER_URL));
+  }
+
+  private long millis(String flag) {
+    if (!text(flag).matches("[0-9]{1,15}")) {
+      throw new EtcdException(
+          "invalid argument \"%s\" for \"--%s\" flag: use a whole number of at most 15 digits"
+              .formatted(text(flag), flag));
+    }
+    return Long.parseLong(text(flag));
   }
 
   public EtcdFlags with(String flag, String value) {

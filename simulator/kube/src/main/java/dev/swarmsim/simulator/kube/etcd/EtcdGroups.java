@@ -1,9 +1,11 @@
 package dev.swarmsim.simulator.kube.etcd;
 
+import dev.swarmsim.kubernetes.etcd.EtcdPeer;
 import dev.swarmsim.kubernetes.etcd.MemberTable;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.kube.plane.PlaneEvents;
 import dev.swarmsim.simulator.kube.plane.StoreHistory;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -46,6 +49,9 @@ public final class EtcdGroups {
   private final SnapshotFiles snapshots = new SnapshotFiles();
   private final List<EtcdGroup> groups = new ArrayList<>();
   private final Map<String, EtcdPod> pods = new LinkedHashMap<>();
+  private final DirectoryCopies copies = new DirectoryCopies();
+  private Optional<Function<String, HostFiles>> machineFiles = Optional.empty();
+  private Runnable onRoleChange = () -> {};
   private long lastNumber;
   private long writesWithoutSpace;
 
@@ -79,6 +85,60 @@ public final class EtcdGroups {
             // etcd has its own rule for this, which can be switched off.
             .guardRemovals(false)
             .build();
+  }
+
+  /** Makes data directories and snapshots files of their machines. Call it before {@link #form}. */
+  public void keepDataIn(Function<String, HostFiles> files) {
+    machineFiles = Optional.of(files);
+  }
+
+  DataDirectories directoriesOf(EtcdPod pod) {
+    return machineFiles
+        .<DataDirectories>map(files -> new EtcdFiles(this, pod, files.apply(pod.machine())))
+        .orElseGet(DataDirectories.ByName::new);
+  }
+
+  DirectoryCopies copies() {
+    return copies;
+  }
+
+  /** Sets the listener that is called when a member gets another role or leader. */
+  public void onRoleChange(Runnable listener) {
+    onRoleChange = listener;
+  }
+
+  void roleChanged() {
+    onRoleChange.run();
+  }
+
+  /** Returns whether a member can confirm a read with a quorum, as its health checks do. */
+  public boolean confirmsReads(EtcdMember member) {
+    Optional<EtcdMember> leader =
+        leaderOf(member.group())
+            .filter(one -> member.raft().leader().equals(Optional.of(one.raft().id())));
+    if (leader.isEmpty()
+        || !member.isReady()
+        || member.isLearner()
+        || !responds(leader.get(), member)) {
+      return false;
+    }
+    List<EtcdPeer> voters = leader.get().table().voters();
+    long responding =
+        live(member.group())
+            .filter(one -> voters.stream().anyMatch(voter -> voter.id() == one.id()))
+            .filter(one -> responds(leader.get(), one))
+            .count();
+    return responds(leader.get(), leader.get())
+        && responding >= config.quorumRule().quorum(voters.size());
+  }
+
+  private boolean responds(EtcdMember leader, EtcdMember member) {
+    return !member.isPaused()
+        && !infrastructure.machine(member.machine()).disk().faults().stalled()
+        && (leader == member
+            || (member.isFindable()
+                && links.reaches(leader.machine(), member.machine())
+                && links.reaches(member.machine(), leader.machine())));
   }
 
   /** Gives machines the members that {@code kubeadm init} and {@code join} would leave on them. */

@@ -203,12 +203,10 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
 
   /** Returns whether its peers have its address, as far as it knows. */
   public boolean isFindable() {
-    Configuration configuration = raft().configuration();
-    return configuration.members().size() == 1
-        || configuration
-            .member(raft().id())
-            .map(self -> self.address().equals(name + ":" + MessagePort.ETCD))
-            .orElse(true);
+    Configuration known = raft().configuration();
+    String address = name + ":" + MessagePort.ETCD;
+    return known.members().size() == 1
+        || known.member(raft().id()).map(self -> self.address().equals(address)).orElse(true);
   }
 
   /** Returns what {@code etcdctl snapshot save} receives from it. */
@@ -416,6 +414,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
 
   private void leaderChanged() {
     hasSeenLeader |= raft().leader().isPresent();
+    world.roleChanged();
     var again = new ArrayList<>(asked.values());
     again.addAll(unsent);
     asked.clear();
@@ -595,6 +594,6 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
   public void diskFailed(DiskException failure) {
     failed = true;
     infrastructure.log("etcd on %s stops: %s".formatted(name, failure.getMessage()));
-    pod.diskFailed();
+    pod.diskFailed(process, failure.getMessage());
   }
 }

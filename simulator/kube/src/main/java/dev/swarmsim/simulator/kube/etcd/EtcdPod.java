@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.etcd.EtcdPeer;
 import dev.swarmsim.kubernetes.etcd.RevisionStore;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.raft.DurableState;
+import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.storage.CorruptLogException;
 import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.simulator.kube.plane.PlaneCertificates;
@@ -13,17 +14,19 @@ import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * etcd on one machine: the manifest of its static pod, its data directories, and the member that
- * runs. If that exits by itself, it is started again after the kubelet's back-off.
+ * etcd on one machine: its flags, its data directories, and the member that runs. If that exits by
+ * itself, it is started again after a back-off: by the kubelet if it has a {@link Manifest}, and
+ * otherwise by this class.
  */
 public final class EtcdPod {
   public static final String PROGRAM = "etcd";
+
+  /** The period in which a member lists its directory, to delete old files. */
+  private static final long PURGE_NANOS = 30 * Times.SECOND;
 
   private static final long FIRST_BACK_OFF_NANOS = 10 * Times.SECOND;
   private static final long MAX_BACK_OFF_NANOS = 5 * Times.MINUTE;
@@ -34,8 +37,8 @@ public final class EtcdPod {
   private final PlaneCertificates certificates;
   private final DatabaseFile file;
 
-  /** By their paths. */
-  private final Map<String, DataDirectory> directories = new TreeMap<>();
+  private final DataDirectories directories;
+  private Optional<Manifest> manifest = Optional.empty();
 
   private Optional<EtcdFlags> flags = Optional.empty();
   private Optional<EtcdMember> member = Optional.empty();
@@ -44,11 +47,24 @@ public final class EtcdPod {
   private int directoriesCreated;
   private long backOffNanos;
   private boolean diskFailed;
+  private Runnable onFileChange = () -> {};
+
+  /** The static pod in which a kubelet runs it. */
+  public interface Manifest {
+    /** Returns whether it runs there, and not as a service of the machine. */
+    boolean isInUse();
+
+    void write(EtcdFlags flags);
+
+    /** Ends the container because of a fatal error. */
+    void exit(String error);
+  }
 
   EtcdPod(EtcdGroups world, String machine) {
     this.world = world;
     this.infrastructure = world.infrastructure();
     this.machine = machine;
+    this.directories = world.directoriesOf(this);
     this.file = new DatabaseFile(this::reportChange);
     this.certificates =
         new PlaneCertificates(infrastructure.network().clock(machine), this::reportChange);
@@ -81,8 +97,27 @@ public final class EtcdPod {
 
   /** Writes the manifest. It counts from the next start. */
   public void install(EtcdFlags written) {
-    flags = Optional.of(written);
+    use(written);
+    staticPod().ifPresent(own -> own.write(written));
+  }
+
+  /** Sets the flags of the next start. */
+  public void use(EtcdFlags given) {
+    flags = Optional.of(given);
     reportChange();
+  }
+
+  public void runIn(Manifest own) {
+    manifest = Optional.of(own);
+  }
+
+  private Optional<Manifest> staticPod() {
+    return manifest.filter(Manifest::isInUse);
+  }
+
+  /** Returns the files that hold its data; empty if the machine's shell cannot see that. */
+  public Optional<EtcdFiles> files() {
+    return directories instanceof EtcdFiles own ? Optional.of(own) : Optional.empty();
   }
 
   /** Deletes the manifest and its data directory, as {@code kubeadm reset} does. */
@@ -100,14 +135,14 @@ public final class EtcdPod {
   }
 
   public boolean hasData(String path) {
-    return directories.containsKey(SnapshotFiles.normal(path));
+    return directories.isTaken(path);
   }
 
   /** A directory with objects of the cluster, named as in {@code cp1:/var/lib/etcd}. */
   public record Copy(String name, int history, long appliedIndex) {}
 
   public Stream<Copy> copiesOfCluster() {
-    return directories.entrySet().stream()
+    return directories.all().entrySet().stream()
         .filter(entry -> entry.getValue().hasClusterObjects())
         .map(entry -> entry.getValue().asCopy(machine + ":" + entry.getKey()));
   }
@@ -126,22 +161,36 @@ public final class EtcdPod {
 
   /** Deletes a data directory, if it exists. No member may use it. */
   public void delete(String path) {
-    Optional.ofNullable(directories.remove(SnapshotFiles.normal(path)))
-        .ifPresent(DataDirectory::delete);
+    directories.delete(path);
   }
 
   /** Creates a data directory, in place of any at that path. */
   DataDirectory create(String path, EtcdGroup group, EtcdPeer self, DurableState first) {
-    delete(path);
-    String directory = ++directoriesCreated == 1 ? PROGRAM : PROGRAM + "-" + directoriesCreated;
-    var data =
-        new DataDirectory(infrastructure.machine(machine).disk(), directory, group, self, first);
-    directories.put(SnapshotFiles.normal(path), data);
+    DataDirectory data = newDirectory(group, self, first);
+    directories.put(path, data);
     return data;
   }
 
+  DataDirectory newDirectory(EtcdGroup group, EtcdPeer self, DurableState first) {
+    String directory = ++directoriesCreated == 1 ? PROGRAM : PROGRAM + "-" + directoriesCreated;
+    return new DataDirectory(infrastructure.machine(machine).disk(), directory, group, self, first);
+  }
+
   private Optional<DataDirectory> data() {
-    return flags.map(one -> directories.get(SnapshotFiles.normal(one.text(EtcdFlags.DATA_DIR))));
+    // A member keeps its open files, wherever they are moved.
+    return member.isPresent() && files().isPresent()
+        ? lastStarted
+        : flags.flatMap(one -> directories.at(one.text(EtcdFlags.DATA_DIR)));
+  }
+
+  /** Returns whether the directory in its flags has other files than the member has open. */
+  public boolean hasReplacedFiles() {
+    return !data().equals(flags.flatMap(one -> directories.at(one.text(EtcdFlags.DATA_DIR))));
+  }
+
+  /** Returns the member that has a directory open. */
+  Optional<EtcdMember> userOf(DataDirectory data) {
+    return member.filter(any -> lastStarted.equals(Optional.of(data)));
   }
 
   /** Returns the directory of its log on the disk; empty if it has no data. */
@@ -187,18 +236,30 @@ public final class EtcdPod {
    * @throws EtcdException if the disk cannot be read
    */
   public Optional<DatabaseCopy> copy(String path) {
-    DataDirectory data = directories.get(SnapshotFiles.normal(path));
-    if (data == null) {
-      return Optional.empty();
-    } else if (member.isPresent() && lastStarted.equals(Optional.of(data))) {
-      return member.map(EtcdMember::copy);
+    return directories.at(path).map(this::copy);
+  }
+
+  DatabaseCopy copy(DataDirectory data) {
+    if (userOf(data).isPresent()) {
+      return member.orElseThrow().copy();
     }
+    RevisionStore store = committed(data).state().store();
+    return DatabaseCopy.of(store, store.usedBytes(), data.group().history());
+  }
+
+  /** Returns what a directory holds, whether its member runs or not. */
+  DataDirectory.Committed committed(DataDirectory data) {
     try {
-      RevisionStore store = data.read().state().store();
-      return Optional.of(DatabaseCopy.of(store, store.usedBytes(), data.group().history()));
+      return userOf(data).map(EtcdPod::appliedBy).orElseGet(data::read);
     } catch (DiskException | CorruptLogException unreadable) {
       throw new EtcdException(unreadable.getMessage());
     }
+  }
+
+  private static DataDirectory.Committed appliedBy(EtcdMember member) {
+    return new DataDirectory.Committed(
+        new EtcdState(member.store(), member.table()),
+        new LogPosition(member.appliedIndex(), member.raft().term()));
   }
 
   // ---- The process
@@ -241,31 +302,70 @@ public final class EtcdPod {
           file.clear();
         }
         lastStarted = Optional.of(data);
+        data.started();
         member = Optional.of(new EtcdMember(world, this, data, flags.get(), process));
+        long startNanos = infrastructure.nowNanos();
+        onFileChange =
+            () ->
+                process.after(
+                    PURGE_NANOS - (infrastructure.nowNanos() - startNanos) % PURGE_NANOS,
+                    () -> purge(process, data));
       }
     } catch (DiskException | CorruptLogException unreadable) {
       infrastructure.log("etcd on %s cannot start: %s".formatted(machine, unreadable.getMessage()));
       diskFailed = true;
+      staticPod().ifPresent(own -> exit(process, unreadable.getMessage()));
     } catch (EtcdException fatal) {
       exit(process, fatal.getMessage());
     }
     infrastructure.changed();
   }
 
+  /** Called when the files of a data directory have changed. */
+  void filesChanged() {
+    reportChange();
+    member.ifPresent(running -> onFileChange.run());
+  }
+
+  /** A renamed directory stays mounted in the container, so only a deleted one is fatal. */
+  private void purge(SimProcess process, DataDirectory data) {
+    if (userOf(data).isPresent() && !directories.all().containsValue(data)) {
+      exit(
+          process,
+          "failed to purge wal file: open /var/lib/etcd/member/wal: no such file or"
+              + " directory");
+    }
+  }
+
   private DataDirectory prepare(EtcdFlags given) {
+    String path = given.text(EtcdFlags.DATA_DIR);
+    directories.prepare(path);
     Optional<DataDirectory> data = data();
     if (data.isEmpty()) {
       return world.bootstrap().blank(this, given);
     } else if (data.get().isRemoved()) {
       throw new EtcdException(EtcdMember.REMOVED);
     }
-    return given.isOn(EtcdFlags.FORCE)
-        ? world.bootstrap().forced(this, given, data.get())
-        : data.get();
+    if (given.isOn(EtcdFlags.FORCE)) {
+      return world
+          .bootstrap()
+          .forced(this, given, data.get(), "the forced new cluster on " + machine);
+    } else if (!directories.isCopy(path)) {
+      return data.get();
+    } else if (committed(data.get()).state().table().members().size() > 1) {
+      throw new EtcdException(
+          "swarmsim does not simulate a member that starts from an outdated or foreign copy of a"
+              + " data directory, which breaks Raft's rules; use --force-new-cluster, or etcdutl"
+              + " snapshot restore");
+    }
+    return world
+        .bootstrap()
+        .forced(this, given, data.get(), "the start from a copied directory on " + machine);
   }
 
   /** Called when a disk error has stopped the member. */
-  void diskFailed() {
+  void diskFailed(SimProcess process, String error) {
+    staticPod().ifPresent(own -> exit(process, error));
     member = Optional.empty();
     diskFailed = true;
     infrastructure.changed();
@@ -278,6 +378,12 @@ public final class EtcdPod {
         () -> {
           if (!exit.equals(Optional.of(error))) {
             infrastructure.log("etcd on %s exits: %s".formatted(machine, error));
+          }
+          if (staticPod().isPresent()) {
+            staticPod().get().exit(error);
+            exit = Optional.of(error);
+            infrastructure.changed();
+            return;
           }
           long nextNanos = Math.clamp(2 * backOffNanos(), FIRST_BACK_OFF_NANOS, MAX_BACK_OFF_NANOS);
           infrastructure.kill(machine, process);

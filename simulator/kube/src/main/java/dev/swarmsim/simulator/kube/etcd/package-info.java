@@ -7,6 +7,9 @@
  * {@link MemberUpkeep}. The members that share a log are an {@link EtcdGroup}. Each restore and
  * each forced cluster begins another one, and {@link EtcdGroups} has them all.
  *
+ * <p>With static pods, {@link EtcdFiles} keeps the directories and snapshots among the files of the
+ * machine.
+ *
  * <p>The commands of operators are in {@code kube.tools}. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kube.etcd;

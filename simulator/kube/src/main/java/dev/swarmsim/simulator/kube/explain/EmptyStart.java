@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param copies the directories of all machines that have the cluster's objects
  */
-public record EmptyStart(List<String> machines, List<String> copies) {
+public record EmptyStart(List<String> machines, List<String> copies, boolean staticPods) {
   /** Returns empty if there is no such control plane. */
   public static Optional<EmptyStart> of(KubeSoftware cluster) {
     List<String> machines =
@@ -19,7 +19,9 @@ public record EmptyStart(List<String> machines, List<String> copies) {
             .filter(name -> cluster.node(name).etcdPod().hasStartedEmpty())
             .toList();
     List<String> copies = cluster.etcd().copiesOfCluster();
-    return machines.isEmpty() ? Optional.empty() : Optional.of(new EmptyStart(machines, copies));
+    return machines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new EmptyStart(machines, copies, cluster.hasStaticPods()));
   }
 
   /** Returns what has happened, and a remedy that deletes nothing. */
@@ -27,12 +29,21 @@ public record EmptyStart(List<String> machines, List<String> copies) {
     return new Conclusion(
         "etcd on %s was started without data, so it lacks the cluster's earlier objects"
             .formatted(Quantities.names(machines)),
-        "etcd reads only the directory in --data-dir, and takes an empty one for a first start",
+        "etcd reads only the directory in --data-dir, and takes an empty one for a first start"
+            + (staticPods
+                ? "; that path is in its container, and the volume etcd-data leads it to the"
+                    + " machine"
+                : ""),
         copies.isEmpty()
             ? "restore a snapshot"
-            : "reset no machine, and delete nothing: the data is in %s%s; start etcd with its former --data-dir, or restore from one of these"
+            : "reset no machine, and delete nothing: the data is in %s%s; %s, or restore from one of these"
                 .formatted(
                     Quantities.names(copies),
-                    copies.size() > 1 ? ", and the latest in " + copies.getFirst() : ""));
+                    copies.size() > 1 ? ", and the latest in " + copies.getFirst() : "",
+                    staticPods
+                        ? "in etcd.yaml, let --data-dir be the mountPath of the volume etcd-data,"
+                            + " let its hostPath be the directory that you want, and then restart"
+                            + " the API server"
+                        : "start etcd with its former --data-dir"));
   }
 }

@@ -39,7 +39,16 @@ import java.util.stream.Stream;
  */
 public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
 
-  private static final List<String> PLANE = List.of("kubectl", "control-plane", "etcd");
+  private static final List<String> PLANE =
+      List.of(
+          "kubectl",
+          "control-plane",
+          "etcd",
+          "forbidden",
+          "Forbidden",
+          KubeNode.API_SERVER,
+          KubeNode.CONTROLLER_MANAGER,
+          KubeNode.SCHEDULER);
 
   private static final int MAX_PODS = 50;
   private static final String WEBHOOK_FAILED = "failed calling webhook";
@@ -204,6 +213,11 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
   }
 
   private Stream<Conclusion> causes(Tree pod, PodDiagnosis diagnosis) {
+    if (cluster.isPlanePod(pod)) {
+      return Stream.concat(
+          new StaticPodReasons(cluster).conclusions(Pods.node(pod)),
+          new PlaneOutlook(cluster).outage().stream());
+    }
     return Stream.of(
             diagnosis.ofPod(pod).map(UnitCause::conclusion),
             new TrafficReasons(cluster.objects()).ofNames(pod),
@@ -224,19 +238,32 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
 
   private Explanation plane() {
     var plane = new PlaneOutlook(cluster);
+    List<Conclusion> ofFiles =
+        cluster.controlPlanes().stream()
+            .flatMap(new StaticPodReasons(cluster)::conclusions)
+            .toList();
+    // Advice on leases and quorums would lead away from a mistake on the only control plane.
+    boolean isExplained =
+        cluster.hasStaticPods()
+            && cluster.controlPlanes().size() == 1
+            && cluster.facts().managers() == 1
+            && (!ofFiles.isEmpty() || EmptyStart.of(cluster).isPresent());
     return new Explanation(
         "control plane",
         List.of(),
         Stream.of(
                 plane.describe().stream(),
+                new StaticPodReasons(cluster).describe(),
                 new MemberReasons(cluster).describe(),
                 new SpaceReasons(cluster).describe(),
                 new DiskReasons(cluster).describe())
             .flatMap(Function.identity())
             .toList(),
         Stream.of(
+                ofFiles.stream(),
                 new MemberReasons(cluster).conclusions(),
                 Stream.of(KubeNode.CONTROLLER_MANAGER, KubeNode.SCHEDULER)
+                    .filter(program -> !isExplained)
                     .flatMap(program -> plane.obstacle(program).stream()),
                 new DiskReasons(cluster).ofDisks().stream(),
                 new WebhookReasons(cluster.objects()).ofAllWebhooks())
@@ -262,11 +289,13 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
         node,
         state,
         Stream.concat(
-            diagnosis
-                .ofNode(NodeOutlook.of(cluster, node), pods)
-                .map(UnitCause::conclusion)
-                .or(() -> MemoryReasons.ofNode(node))
-                .stream(),
+            Stream.concat(
+                new StaticPodReasons(cluster).conclusions(node.name()),
+                diagnosis
+                    .ofNode(NodeOutlook.of(cluster, node), pods)
+                    .map(UnitCause::conclusion)
+                    .or(() -> MemoryReasons.ofNode(node))
+                    .stream()),
             Stream.concat(
                 diagnosis.ofReplacements(pods), new DrainReasons(cluster.objects()).ofNode(node))));
   }

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import java.util.ArrayList;
@@ -113,8 +114,70 @@ record MemberReasons(KubeSoftware cluster) {
 
   Stream<Conclusion> conclusions() {
     Optional<Conclusion> emptyStart = EmptyStart.of(cluster).map(EmptyStart::conclusion);
-    return Stream.of(ofCertificates(), emptyStart.or(this::ofStaleCaches), ofOtherClusters())
-        .flatMap(Optional::stream);
+    return Stream.concat(
+        Stream.of(
+                ofCertificates(),
+                emptyStart.or(this::ofStaleCaches),
+                ofPeerUrls().or(this::ofOtherClusters))
+            .flatMap(Optional::stream),
+        cluster.controlPlanes().stream().flatMap(name -> ofMachine(name).stream()));
+  }
+
+  private Optional<Conclusion> ofPeerUrls() {
+    List<String> urls =
+        members().stream()
+            .filter(member -> members().size() > 1)
+            .map(EtcdPeer::peerUrl)
+            .filter(url -> cluster.etcd().urls().peerMachine(url).isEmpty())
+            .toList();
+    return urls.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Conclusion(
+                "no member of etcd can be reached at " + Quantities.names(urls),
+                "a member listens at https://ADDRESS:2380, with the address of its machine",
+                "correct the URL with etcdctl member update; without a quorum, restore again with"
+                    + " the right URLs"));
+  }
+
+  /** Returns what keeps the etcd of one control plane out of the cluster, or will do so. */
+  private Optional<Conclusion> ofMachine(String name) {
+    KubeNode node = cluster.node(name);
+    Optional<String> leader = cluster.facts().leader();
+    Optional<EtcdPeer> listed =
+        members().stream().filter(one -> name(one).equals(name)).findFirst();
+    if (!node.host().machine().powered()) {
+      return Optional.empty();
+    } else if (node.etcdPod().flags().filter(flags -> flags.isOn(EtcdFlags.FORCE)).isPresent()) {
+      return Optional.of(
+          new Conclusion(
+              "each start of etcd on %s removes all other members".formatted(name),
+              "--force-new-cluster",
+              "take that flag out of its manifest, once etcd has started with it"));
+    } else if (leader.isEmpty()) {
+      return Optional.empty();
+    } else if (listed.filter(EtcdPeer::isStarted).isPresent()
+        && node.etcdPod().group().isEmpty()
+        && node.etcdPod().copiesOfCluster().findAny().isEmpty()) {
+      return Optional.of(
+          new Conclusion(
+              "etcd lists a member on %s, which has lost its data, so no control plane can join"
+                  .formatted(name),
+              "a member cannot start again without its log, and kubeadm asks each member for its"
+                  + " health",
+              "run etcdctl member remove %s on %s; then reset %s, and let it join"
+                  .formatted(listed.get().hexId(), leader.get(), name)));
+    } else if (node.etcd().isPresent()
+        && !leader.get().equals(name)
+        && !cluster.connected(leader.get(), name)) {
+      return Optional.of(
+          new Conclusion(
+              "%s is cut off from the quorum of etcd, so its API server serves no request"
+                  .formatted(name),
+              "each API server uses only the member of etcd on its machine",
+              "repair the network, or use the API server on " + leader.get()));
+    }
+    return Optional.empty();
   }
 
   /** Returns the effect of the caches that have not noticed a restore. */

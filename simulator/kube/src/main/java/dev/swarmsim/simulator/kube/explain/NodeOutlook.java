@@ -9,6 +9,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.KubeadmNode;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -102,6 +103,11 @@ public record NodeOutlook(String name, Phase phase, String silence, OptionalLong
       return "the machine is off";
     } else if (!node.isLive(KubeNode.KUBELET)) {
       return "its kubelet does not run";
+    } else if (node.kubeadm().flatMap(KubeadmNode::kubeletError).isPresent()) {
+      return "its kubelet exits at each start";
+    } else if (!servers.isEmpty()
+        && node.kubeadm().filter(own -> !own.reportsTo(servers)).isPresent()) {
+      return "the API server in its kubelet.conf does not respond";
     }
 
     return servers.isEmpty()

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
@@ -49,11 +50,22 @@ public record PlaneOutlook(KubeSoftware cluster) {
         .filter(
             name ->
                 cluster.node(name).isLive(KubeNode.API_SERVER)
-                    && new MemberReasons(cluster).ofServer(name).isEmpty())
+                    && new MemberReasons(cluster).ofServer(name).isEmpty()
+                    && !isStarting(name))
         .filter(
             name ->
                 leader.filter(one -> one.equals(name) || cluster.connected(one, name)).isPresent())
         .toList();
+  }
+
+  /** Returns whether an API server in a static pod has yet to reach etcd, or to read its roles. */
+  private boolean isStarting(String name) {
+    return cluster.hasStaticPods()
+        && cluster.node(name).apiServer().filter(ApiServerProcess::hasRoles).isEmpty();
+  }
+
+  private boolean forbids(String name) {
+    return cluster.node(name).apiServer().filter(ApiServerProcess::forbidsAdmin).isPresent();
   }
 
   /** Returns whether the scheduler or the controller manager holds its lease, and can write. */
@@ -84,7 +96,11 @@ public record PlaneOutlook(KubeSoftware cluster) {
     return cluster.controlPlanes().stream()
         .map(
             name ->
-                name + ": " + (working.contains(name) && isOpen(name) ? "responds" : failure(name)))
+                name
+                    + ": "
+                    + (working.contains(name) && isOpen(name) && !forbids(name)
+                        ? "responds"
+                        : failure(name)))
         .toList();
   }
 
@@ -106,6 +122,15 @@ public record PlaneOutlook(KubeSoftware cluster) {
           ? "its API server is paused, so kubectl hangs for 10 s"
           : "its API server is down, so the connection is refused";
     }
+    if (forbids(name)) {
+      return (isStarting(name)
+              ? "its API server has restarted, and cannot read its roles from etcd"
+              : "its API server has read the roles from an etcd without data")
+          + ", so kubectl gets Forbidden";
+    } else if (isStarting(name)) {
+      return "its API server has no connection to etcd, so its port is closed and the connection is"
+          + " refused";
+    }
     Optional<String> own = new MemberReasons(cluster).ofServer(name);
     if (own.isPresent()) {
       return own.get();
@@ -125,7 +150,12 @@ public record PlaneOutlook(KubeSoftware cluster) {
     if (!hasQuorum()) {
       return Optional.of(
           new Conclusion(
-              "etcd has no quorum, so nothing can be read or changed; containers keep running",
+              "etcd has no quorum, so nothing can be read or changed; containers keep running"
+                  + (cluster.hasStaticPods()
+                      ? ". Forbidden and refused connections are its symptoms: the kubelet restarts"
+                          + " an API server whose /livez fails, and the new one cannot read its"
+                          + " roles"
+                      : ""),
               "%s of %s up and connected, %s needed"
                   .formatted(
                       cluster.facts().managersReachable(),

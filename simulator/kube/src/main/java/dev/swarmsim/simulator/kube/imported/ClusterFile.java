@@ -167,6 +167,11 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   }
 
   @Override
+  public boolean isManaged() {
+    return machines(NodePlan.Part.MANAGER).stream().anyMatch(plan -> node(plan.name()).isEmpty());
+  }
+
+  @Override
   public ClusterFile withoutValues(String key) {
     ClusterCapture hidden = PrivateValues.hide(capture(), new HiddenValues(key));
     return hidden.objects().equals(capture().objects()) ? this : of(hidden.withoutKey());

@@ -50,8 +50,8 @@ import java.util.stream.Stream;
  * The kubelet's containers as those of its machine's Engine. An operation fails while the Engine is
  * down.
  */
-final class DockerRuntime implements PodRuntime {
-  private static final String NO_ENGINE =
+sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
+  static final String NO_ENGINE =
       "Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon"
           + " running?";
   private static final int START_FAILED = 128;

@@ -90,6 +90,11 @@ public final class ImportedNode {
         .forEach(pod -> deferred.add(pod.uid()));
   }
 
+  /** Returns whether a pod was on the node at the import. */
+  boolean has(String uid) {
+    return pods.containsKey(uid);
+  }
+
   boolean hasDeferred() {
     return !deferred.isEmpty();
   }

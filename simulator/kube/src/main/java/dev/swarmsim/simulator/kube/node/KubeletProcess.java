@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.kube.node;
 
 import dev.swarmsim.kubernetes.api.ApiClient;
+import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.kubelet.Kubelet;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Quantity;
@@ -8,6 +10,9 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineInfo;
+import dev.swarmsim.simulator.kube.kubeadm.KubeadmFiles;
+import dev.swarmsim.simulator.kube.kubeadm.ManifestDirectory;
+import dev.swarmsim.simulator.kube.kubeadm.ProgramLog;
 import dev.swarmsim.simulator.kube.wire.KubeMessage;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
@@ -18,6 +23,8 @@ import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A kubelet in a process. It also does kube-proxy's work, and answers its pods' DNS queries. */
@@ -30,6 +37,22 @@ public final class KubeletProcess implements MessagePort.Receiver {
   private final RemoteApiClient client;
   private final KubeletStreams streams;
   private final Kubelet kubelet;
+  private final Optional<ManifestDirectory> manifests;
+
+  /**
+   * What a kubelet has under kubeadm.
+   *
+   * @param manifests the directory of its static pods
+   * @param servers takes the place of the load balancer
+   * @param refused present if it is known at once whether the server's port is closed
+   */
+  public record Kubeadm(
+      KubeadmFiles files,
+      Optional<String> manifests,
+      ProgramLog journal,
+      Supplier<List<String>> servers,
+      Optional<BooleanSupplier> refused,
+      BiConsumer<ApiRequest, ApiResult> onFailure) {}
 
   /**
    * Starts the kubelet. Call it on the process.
@@ -43,13 +66,23 @@ public final class KubeletProcess implements MessagePort.Receiver {
       SimProcess process,
       Supplier<List<String>> servers,
       boolean controlPlane,
-      Supplier<Optional<Engine>> engine) {
+      Supplier<Optional<Engine>> engine,
+      Optional<Kubeadm> kubeadm,
+      Optional<PlaneStreams.Tools> tools) {
     this.host = host;
     this.controlPlane = controlPlane;
     var timers = new ProcessTimers(process);
     var port = new MessagePort(infrastructure, process, MessagePort.KUBELET, this);
-    this.client = new RemoteApiClient(port, timers, servers);
-    this.streams = new KubeletStreams(host, port, process, timers, engine);
+    this.client = new RemoteApiClient(port, timers, kubeadm.map(Kubeadm::servers).orElse(servers));
+    kubeadm.ifPresent(own -> client.onFailure(own.onFailure()));
+    kubeadm
+        .flatMap(Kubeadm::refused)
+        .ifPresent(
+            refused -> {
+              client.backOffWatches(infrastructure.randomNow("kubelet-watches", host.name()));
+              client.refusedWhile(refused);
+            });
+    this.streams = new KubeletStreams(host, port, process, timers, engine, tools);
     this.kubelet =
         new Kubelet(
             node(),
@@ -58,8 +91,27 @@ public final class KubeletProcess implements MessagePort.Receiver {
                 .orElse(client),
             timers,
             infrastructure.randomNow("kubelet", host.name()),
-            new DockerRuntime(infrastructure, host, process, timers, engine),
+            kubeadm.isPresent()
+                ? new KubeadmRuntime(
+                    infrastructure, host, process, timers, engine, kubeadm.get().journal())
+                : new DockerRuntime(infrastructure, host, process, timers, engine),
             host.routes());
+    this.manifests =
+        kubeadm.flatMap(
+            own ->
+                own.manifests()
+                    .map(path -> new ManifestDirectory(own.files(), path, timers, own.journal())));
+    if (kubeadm.isPresent()) {
+      var receiver =
+          kubelet.runStaticPods(manifests.map(ManifestDirectory::pods).orElse(List.of()));
+      manifests.ifPresent(directory -> directory.onChange(receiver));
+      manifests.ifPresent(host.files()::watch);
+    }
+  }
+
+  /** Called when its process has ended. */
+  public void ended() {
+    manifests.ifPresent(host.files()::unwatch);
   }
 
   /** Reports the machine's new size or address. Call it on the process. */

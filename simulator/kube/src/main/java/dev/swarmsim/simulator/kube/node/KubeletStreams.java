@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.Typing;
+import dev.swarmsim.simulator.kube.kubeadm.PlaneContainer;
 import dev.swarmsim.simulator.kube.wire.KubeMessage;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
@@ -43,6 +44,7 @@ final class KubeletStreams {
   private final SimProcess process;
   private final Timers timers;
   private final Supplier<Optional<Engine>> engine;
+  private final Optional<PlaneStreams.Tools> tools;
   private final Map<String, Session> sessions = new TreeMap<>();
 
   KubeletStreams(
@@ -50,7 +52,9 @@ final class KubeletStreams {
       MessagePort port,
       SimProcess process,
       Timers timers,
-      Supplier<Optional<Engine>> engine) {
+      Supplier<Optional<Engine>> engine,
+      Optional<PlaneStreams.Tools> tools) {
+    this.tools = tools;
     this.host = host;
     this.port = port;
     this.process = process;
@@ -123,6 +127,11 @@ final class KubeletStreams {
             engine
                 .get()
                 .orElseThrow(() -> new EngineException(500, "the container runtime is down"));
+        Optional<PlaneContainer> ofPlane = host.plane().flatMap(plane -> plane.find(containerId));
+        if (ofPlane.isPresent()) {
+          open(ofPlane.get());
+          return;
+        }
         Container container = docker.lifecycle().find(containerId);
         if (request.kind().equals("log")) {
           List<LogEntry> entries = docker.logEntries(container.id());
@@ -145,6 +154,41 @@ final class KubeletStreams {
         }
       } catch (EngineException failure) {
         end(0, failure.getMessage());
+      }
+    }
+
+    private void open(PlaneContainer container) {
+      input = text -> {};
+      if (request.kind().equals("log")) {
+        PlaneStreams.sendLog(
+            container,
+            options,
+            timers,
+            () -> sessions.containsKey(key()),
+            text -> printed(text, false),
+            () -> ended(0));
+      } else if (!container.runs()) {
+        end(0, "container is in CONTAINER_EXITED state");
+      } else if (request.kind().equals("attach")) {
+        end(0, "swarmsim does not attach to the control plane; use kubectl logs -f");
+      } else {
+        printed("", false);
+        CompletableFuture<?> unused =
+            tools
+                .orElseThrow()
+                .exec(host.name(), container, options.texts("command"))
+                .whenComplete(
+                    (result, failure) -> {
+                      if (failure != null) {
+                        end(
+                            0,
+                            Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+                      } else {
+                        printed(result.stdout(), false);
+                        printed(result.stderr(), true);
+                        ended(result.exitCode());
+                      }
+                    });
       }
     }
 

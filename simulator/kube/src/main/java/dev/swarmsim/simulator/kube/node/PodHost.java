@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.node;
 
+import dev.swarmsim.kubernetes.kubelet.StaticManifest;
 import dev.swarmsim.kubernetes.object.Addresses;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
@@ -14,6 +15,8 @@ import dev.swarmsim.simulator.host.LocalNetworks;
 import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.host.TaskBehaviours;
+import dev.swarmsim.simulator.kube.kubeadm.PlaneContainers;
+import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.local.ContainerServers;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +59,13 @@ public final class PodHost {
     /** Returns whether a container runs, or counts as running. */
     public boolean runs() {
       return host.imported.filter(node -> node.isDeferred(pod.uid())).isPresent()
-          || !running().isEmpty();
+          || !running().isEmpty()
+          || host.plane.filter(own -> own.runs(pod.uid())).isPresent();
+    }
+
+    /** Returns whether it is a static pod of the control plane. */
+    public boolean isOfPlane() {
+      return StaticManifest.isStatic(pod.uid()) && PlaneProgram.isPod(pod);
     }
 
     /** Returns the pod's containers that run. */
@@ -97,6 +107,11 @@ public final class PodHost {
 
   private final Infrastructure infrastructure;
   private Optional<ImportedNode> imported = Optional.empty();
+  private Optional<PlaneContainers> plane = Optional.empty();
+
+  /** The uids of static pods, by those of their mirror pods. */
+  private final Map<String, String> mirrored = new TreeMap<>();
+
   private int lastHost = 1;
   private String address;
 
@@ -141,6 +156,28 @@ public final class PodHost {
     return imported;
   }
 
+  /** Gives the machine the containers in which its kubelet can run a control plane. */
+  public void runPlaneIn(PlaneContainers own) {
+    plane = Optional.of(own);
+  }
+
+  Optional<PlaneContainers> plane() {
+    return plane;
+  }
+
+  /** Lets the uid of a mirror pod stand for that of its static pod. */
+  void setMirror(String uid, String mirrorUid) {
+    if (!mirrored.containsKey(mirrorUid)) {
+      mirrored.values().removeIf(other -> other.equals(uid) || !sandboxes.containsKey(other));
+      mirrored.put(mirrorUid, uid);
+      reportChange();
+    }
+  }
+
+  private String own(String uid) {
+    return mirrored.getOrDefault(uid, uid);
+  }
+
   public SimMachine machine() {
     return machine;
   }
@@ -162,7 +199,7 @@ public final class PodHost {
     return networks;
   }
 
-  HostFiles files() {
+  public HostFiles files() {
     return files;
   }
 
@@ -210,7 +247,7 @@ public final class PodHost {
   }
 
   public Optional<Sandbox> sandbox(String uid) {
-    return Optional.ofNullable(sandboxes.get(uid));
+    return Optional.ofNullable(sandboxes.get(own(uid)));
   }
 
   public Collection<Sandbox> sandboxes() {
@@ -223,7 +260,7 @@ public final class PodHost {
 
   /** Returns the containers of a pod that have not been removed, oldest first. */
   Stream<StandaloneContainer> containersOf(String uid) {
-    return containerIds.getOrDefault(uid, List.of()).stream()
+    return containerIds.getOrDefault(own(uid), List.of()).stream()
         .flatMap(id -> containers.standalone().of(id).stream());
   }
 
@@ -305,7 +342,7 @@ public final class PodHost {
 
   /** Returns whether a pod runs here, and was ready when the kubelet last looked. */
   public boolean isReady(String uid) {
-    return sandbox(uid).filter(Sandbox::runs).isPresent() && !unready.contains(uid);
+    return sandbox(uid).filter(Sandbox::runs).isPresent() && !unready.contains(own(uid));
   }
 
   /** Returns whether a fault makes the probes of a pod fail. */
@@ -323,6 +360,7 @@ public final class PodHost {
         node -> node.powerOff(ProcessTimers.EPOCH_NANOS + infrastructure.nowNanos()));
     List.copyOf(sandboxes.keySet()).forEach(this::disconnect);
     routes.clear();
+    plane.ifPresent(PlaneContainers::powerOff);
     reportChange();
     return containers.powerOff();
   }
@@ -348,7 +386,7 @@ public final class PodHost {
   }
 
   /** Reports a change of its pods, their containers or its routes. */
-  void reportChange() {
+  public void reportChange() {
     infrastructure.changes().report(WorldPart.CONTAINERS);
   }
 }

@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.kube.plane;
 
+import dev.swarmsim.kubernetes.access.Access;
+import dev.swarmsim.kubernetes.access.ApiUser;
+import dev.swarmsim.kubernetes.access.Authorizer;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
@@ -77,6 +80,8 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
   private boolean subscribed;
   private boolean exited;
   private boolean timedOut;
+  private boolean hasRoles = true;
+  private boolean adminNeedsBinding;
 
   /**
    * Starts the server. Call it on the process.
@@ -130,6 +135,38 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
   /** Returns why no client accepts its certificate; empty while that is valid. */
   public Optional<String> certificateError() {
     return certificates.error();
+  }
+
+  /**
+   * Returns whether it has read the roles. Until then it forbids all requests but those of a
+   * super-admin.
+   */
+  public boolean hasRoles() {
+    return hasRoles;
+  }
+
+  /**
+   * Sets {@link #hasRoles()}. From then on the administrator depends on a binding, as under
+   * kubeadm.
+   */
+  public void hasRoles(boolean read) {
+    hasRoles = read;
+    adminNeedsBinding = true;
+    infrastructure.changes().report(WorldPart.MACHINES);
+  }
+
+  /**
+   * Returns whether the user of {@code admin.conf} has no permission. kubeadm's binding for that
+   * user is not stored, and counts as present unless etcd has begun without data.
+   */
+  public boolean forbidsAdmin() {
+    return !hasRoles
+        || (adminNeedsBinding
+            && watchedHistory.beganEmpty()
+            && new Authorizer(objects())
+                .grants(ApiUser.KUBEADM_ADMIN, "").stream()
+                    .noneMatch(
+                        grant -> grant.binding().text("roleRef.name").equals("cluster-admin")));
   }
 
   /** Returns whether a restore of etcd has made its lists and watches stale. */
@@ -349,6 +386,17 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
         || (!certificates.areValid() && watches.getOrDefault(client, Map.of()).isEmpty());
   }
 
+  private static ApiResult forbidden(String client, ApiRequest request) {
+    String program = MessagePort.programAt(client);
+    String user =
+        "system:"
+            + (program.startsWith("kubelet")
+                ? program.replace("kubelet on ", "node:")
+                : program.replaceFirst(" .*", ""));
+    return Authorizer.withoutRoles(user, Access.of(request, request.kind().resource(), false))
+        .result();
+  }
+
   @Override
   public void received(String from, KubeMessage message) {
     switch (message) {
@@ -358,6 +406,8 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
               from,
               new KubeMessage.Reply(
                   call.id(), new ApiError(401, "Unauthorized", "Unauthorized").result()));
+      case KubeMessage.Call call when !hasRoles ->
+          port.send(from, new KubeMessage.Reply(call.id(), forbidden(from, call.request())));
       case KubeMessage.Watch watch when rejects(from) ->
           port.send(from, new KubeMessage.WatchEnded(watch.id()));
       case KubeMessage.Call(long id, var request) -> {

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.kube.plane;
 
+import dev.swarmsim.kubernetes.api.ApiRequest;
+import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.control.Controller;
 import dev.swarmsim.kubernetes.control.ControllerLoop;
 import dev.swarmsim.kubernetes.control.LeaderElection;
@@ -13,6 +15,7 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -21,8 +24,8 @@ import java.util.random.RandomGenerator;
  * A controller manager or a scheduler: runs its controllers while it holds its lease. It uses only
  * the API server of its own machine, as under kubeadm.
  *
- * <p>A real one exits when it loses the lease, and its kubelet starts it again. This one forgets
- * everything and starts again in the same process.
+ * <p>A real one exits when it loses the lease, and its kubelet starts it again. Without a {@link
+ * Container}, this one forgets everything and starts again in the same process.
  */
 public final class ElectedProcess implements MessagePort.Receiver, LeaderElection.Candidate {
 
@@ -40,7 +43,18 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
   private final RandomGenerator random;
   private ProcessTimers timers;
   private RemoteApiClient client;
+  private Optional<Container> container = Optional.empty();
   private boolean leads;
+
+  /** The container in which a kubelet runs it. */
+  public interface Container {
+    void elected();
+
+    /** Ends the process, which has lost its lease. */
+    void deposed();
+
+    void failed(ApiRequest request, ApiResult result);
+  }
 
   /** Starts to campaign for the lease that has the name of the process. */
   public ElectedProcess(
@@ -79,6 +93,12 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
     var unused = new LeaderElection(client, timers, random, process.name(), node, this);
   }
 
+  /** Lets it report to a container, and end with its lease. */
+  public void runIn(Container own) {
+    container = Optional.of(own);
+    client.onFailure(own::failed);
+  }
+
   public boolean leads() {
     return leads;
   }
@@ -86,6 +106,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
   @Override
   public void elected() {
     leads = true;
+    container.ifPresent(Container::elected);
     process.changes().report(WorldPart.MACHINES);
 
     var unused = new ControllerLoop(client, timers, random, kinds, controllers.get());
@@ -98,6 +119,10 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
     events.publish(listener -> listener.leaseLost(node, process.name()));
 
     timers.stop();
+    if (container.isPresent()) {
+      process.after(0, container.get()::deposed);
+      return;
+    }
     connect();
     timers.after(START_NANOS, this::campaign);
   }

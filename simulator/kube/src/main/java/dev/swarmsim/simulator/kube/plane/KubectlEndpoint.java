@@ -16,6 +16,16 @@ public record KubectlEndpoint(ApiServerProcess process) implements ApiEndpoint {
   }
 
   @Override
+  public boolean hasRoles() {
+    return process.hasRoles();
+  }
+
+  @Override
+  public boolean forbidsAdmin() {
+    return process.forbidsAdmin();
+  }
+
+  @Override
   public void serve(Consumer<ApiServer> request) {
     process.serve(request);
   }

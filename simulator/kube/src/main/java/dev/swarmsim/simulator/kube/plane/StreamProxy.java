@@ -62,9 +62,10 @@ public final class StreamProxy {
     }
 
     private void fail() {
+      String cause = isClosed(node) ? "connect: connection refused" : "i/o timeout";
       ended(
           new KubeMessage.StreamEnd(
-              id, 0, "error dialing backend: dial tcp " + kubelet + ": i/o timeout"));
+              id, 0, "error dialing backend: dial tcp " + kubelet + ": " + cause));
     }
   }
 
@@ -77,6 +78,15 @@ public final class StreamProxy {
     this.port = port;
     this.infrastructure = infrastructure;
     this.self = self;
+  }
+
+  /** Returns whether a machine rejects a connection, because no kubelet runs on it. */
+  private boolean isClosed(String node) {
+    return infrastructure.names().contains(node)
+        && infrastructure.machine(node).powered()
+        && infrastructure.machine(node).process("kubelet").isEmpty()
+        && !infrastructure.network().blocked(self, node)
+        && infrastructure.network().filters().firewall(self, node, MessagePort.KUBELET).isEmpty();
   }
 
   private boolean passesFirewall(String node) {
@@ -93,7 +103,7 @@ public final class StreamProxy {
       port.send(handle.kubelet, new KubeMessage.OpenStream(handle.id, kind, containerId, options));
     }
     timers.after(
-        OPEN_TIMEOUT_NANOS,
+        isClosed(node) ? 0 : OPEN_TIMEOUT_NANOS,
         () -> {
           if (!handle.open) {
             handle.fail();

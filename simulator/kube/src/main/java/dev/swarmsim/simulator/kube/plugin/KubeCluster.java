@@ -34,6 +34,8 @@ import dev.swarmsim.simulator.kube.explain.KubeReasons;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
+import dev.swarmsim.simulator.kube.tools.ContainerTools;
+import dev.swarmsim.simulator.kube.tools.KubeadmSystem;
 import dev.swarmsim.simulator.kube.tools.ToolClient;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
@@ -78,7 +80,10 @@ public final class KubeCluster implements SimCluster {
                 setup.settings().members(),
                 !setup.settings().options().contains(ClusterOption.NO_CLOUD),
                 setup.checks().isEmpty() ? KubeRule.names() : setup.checks(),
-                ClusterFile.of(setup.scenario())));
+                ClusterFile.of(setup.scenario()),
+                setup.scenario().cluster().staticPods()
+                    ? Optional.of(ContainerTools::new)
+                    : Optional.empty()));
     infrastructure.install(software);
     this.view = new KubeView(software, new Injectors(infrastructure));
     report(setup.events());
@@ -121,7 +126,7 @@ public final class KubeCluster implements SimCluster {
 
               @Override
               public void committed(CommittedChange change) {
-                if (events.isObserved()) {
+                if (events.isObserved() && !software.isPlanePod(change.object())) {
                   KubeLogLines.of(change).forEach(events::log);
                 }
               }
@@ -203,7 +208,11 @@ public final class KubeCluster implements SimCluster {
   public Optional<MachineAccess> access(String node) {
     MachinePlatform platform = software.node(node).host().containers().platform();
     return Optional.of(
-        new MachineAccess(platform.files(), platform.network().outside(), Optional.empty()));
+        new MachineAccess(
+            platform.files(),
+            platform.network().outside(),
+            Optional.empty(),
+            software.node(node).kubeadm().map(own -> new KubeadmSystem(software, node))));
   }
 
   @Override

@@ -85,7 +85,7 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
 
   private Stream<Tree> runningPods(String node) {
     return software.node(node).host().sandboxes().stream()
-        .filter(PodHost.Sandbox::runs)
+        .filter(one -> one.runs() && !one.isOfPlane())
         .map(PodHost.Sandbox::pod);
   }
 

@@ -13,6 +13,8 @@ import dev.swarmsim.simulator.kube.etcd.EtcdUrls;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.text.GoDuration;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +29,10 @@ import java.util.regex.Pattern;
  * down, has never reached a quorum or has no valid certificate gives no error but the timeout.
  *
  * @param endpoints as they were typed
+ * @param handshakeError present if no member accepts its certificates
  */
-record EtcdConnection(ToolRun run, List<String> endpoints, long timeoutNanos) {
+record EtcdConnection(
+    ToolRun run, List<String> endpoints, long timeoutNanos, Optional<String> handshakeError) {
   static final String DEADLINE = "context deadline exceeded";
 
   private static final long DEFAULT_TIMEOUT_NANOS = 5 * Times.SECOND;
@@ -36,7 +40,7 @@ record EtcdConnection(ToolRun run, List<String> endpoints, long timeoutNanos) {
   private static final long POLL_NANOS = 100 * Times.MILLISECOND;
   private static final long LATENCY_NANOS = Times.MILLISECOND;
   private static final Pattern ENDPOINT =
-      Pattern.compile("(?:https://)?([\\w.-]*):" + EtcdUrls.CLIENT_PORT + "/?");
+      Pattern.compile("(?:https://)?\\[?([\\w.-]*)]?:" + EtcdUrls.CLIENT_PORT + "/?");
 
   /** A leader promotes a learner that has this share of its log, in percent. */
   private static final int READY_PERCENT = 90;
@@ -53,7 +57,12 @@ record EtcdConnection(ToolRun run, List<String> endpoints, long timeoutNanos) {
                         "invalid argument \"%s\" for \"--command-timeout\" flag: use a time of up to 10m, such as 30s"
                             .formatted(timeout)));
     String given = run.line().text("endpoints", "127.0.0.1:" + EtcdUrls.CLIENT_PORT);
-    var connection = new EtcdConnection(run, List.of(given.split(",", -1)), nanos);
+    var connection =
+        new EtcdConnection(
+            run,
+            List.of(given.split(",", -1)),
+            nanos,
+            new ClientCertificates(run).handshakeError());
     connection.endpoints().stream()
         .filter(endpoint -> connection.machine(endpoint).isEmpty())
         .forEach(
@@ -67,11 +76,14 @@ record EtcdConnection(ToolRun run, List<String> endpoints, long timeoutNanos) {
   /** Returns a connection with the default timeout to the members on some machines. */
   static EtcdConnection to(ToolRun run, List<String> machines) {
     return new EtcdConnection(
-        run, machines.stream().map(run.etcd().urls()::clientUrl).toList(), DEFAULT_TIMEOUT_NANOS);
+        run,
+        machines.stream().map(run.etcd().urls()::clientUrl).toList(),
+        DEFAULT_TIMEOUT_NANOS,
+        Optional.empty());
   }
 
   EtcdConnection only(String endpoint) {
-    return new EtcdConnection(run, List.of(endpoint), timeoutNanos);
+    return new EtcdConnection(run, List.of(endpoint), timeoutNanos, handshakeError);
   }
 
   private Optional<String> machine(String endpoint) {
@@ -93,7 +105,7 @@ record EtcdConnection(ToolRun run, List<String> endpoints, long timeoutNanos) {
                 && run.cluster().isOpen(run.machine(), machine, EtcdUrls.CLIENT_PORT));
     return run.etcd()
         .find(machine)
-        .filter(pod -> reachable && pod.certificates().areValid())
+        .filter(pod -> reachable && handshakeError.isEmpty() && pod.certificates().areValid())
         .flatMap(EtcdPod::live)
         .filter(EtcdMember::isReady);
   }
@@ -196,7 +208,11 @@ record EtcdConnection(ToolRun run, List<String> endpoints, long timeoutNanos) {
     run.cluster().events().publish(PlaneListener::visited);
     CompletableFuture<?> unused =
         run.sleep(timeoutNanos)
-            .thenRun(() -> response.completeExceptionally(new ToolException(DEADLINE)));
+            .thenRun(
+                () -> {
+                  handshakeError.ifPresent(this::reportHandshake);
+                  response.completeExceptionally(new ToolException(DEADLINE));
+                });
     dial(exchange, response, LATENCY_NANOS);
     // The response may be given inside a step of Raft, so the tool continues in an event of its
     // own.
@@ -204,6 +220,23 @@ record EtcdConnection(ToolRun run, List<String> endpoints, long timeoutNanos) {
         .handle((member, failure) -> member)
         .thenCompose(member -> run.sleep(LATENCY_NANOS))
         .thenCompose(none -> response);
+  }
+
+  private void reportHandshake(String error) {
+    run.warn(
+        Json.compact(
+            new JsonObject()
+                .put("level", "warn")
+                .put("logger", "etcd-client")
+                .put("msg", "retrying of unary invoker failed")
+                .put(
+                    "error",
+                    "rpc error: code = DeadlineExceeded desc = latest balancer error: connection"
+                        + " error: desc = \""
+                        + error
+                        + "\"")
+                .build()));
+    run.note(ClientCertificates.ADVICE);
   }
 
   private void dial(

@@ -59,10 +59,7 @@ final class KubeadmCerts {
     String expires =
         "%s %s, %s %s UTC"
             .formatted(
-                MONTHS.get(Integer.parseInt(date.substring(5, 7)) - 1),
-                date.substring(8, 10),
-                date.substring(0, 4),
-                date.substring(11, 16));
+                month(date), date.substring(8, 10), date.substring(0, 4), date.substring(11, 16));
     String residual = residual(certificates.notAfterNanos() - certificates.dateNanos());
     run.print(
         ROW.formatted(
@@ -74,6 +71,11 @@ final class KubeadmCerts {
     ALL.forEach(
         one -> run.print(ROW.formatted(one.name(), expires, residual, one.authority(), "no")));
     return ToolRun.done();
+  }
+
+  /** Returns the short name of the month in a date of RFC 3339. */
+  static String month(String date) {
+    return MONTHS.get(Integer.parseInt(date.substring(5, 7)) - 1);
   }
 
   private static String residual(long nanos) {

@@ -1,9 +1,13 @@
 package dev.swarmsim.simulator.kube.tools;
 
+import dev.swarmsim.kubernetes.access.Access;
+import dev.swarmsim.kubernetes.access.ApiUser;
+import dev.swarmsim.kubernetes.access.Authorizer;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
@@ -36,11 +40,12 @@ record KubeadmClient(ToolRun run, List<String> servers) {
             .map(cluster::node)
             .sorted(Comparator.comparing(node -> !hasLeader(node)))
             .flatMap(node -> node.apiServer().stream())
+            .sorted(Comparator.comparing(ApiServerProcess::forbidsAdmin))
             .findFirst();
     Optional<String> error =
         server.isEmpty()
             ? Optional.of("connect: connection refused")
-            : server.get().certificateError();
+            : server.get().certificateError().or(() -> forbidden(server.get(), request));
     if (error.isPresent()) {
       return CompletableFuture.failedFuture(new ToolException(error.get()));
     }
@@ -59,6 +64,24 @@ record KubeadmClient(ToolRun run, List<String> servers) {
               }
               return result;
             });
+  }
+
+  private static Optional<String> forbidden(ApiServerProcess server, ApiRequest request) {
+    return server.forbidsAdmin()
+        ? Optional.of(
+            Authorizer.withoutRoles(
+                    ApiUser.ADMIN.user(), Access.of(request, request.kind().resource(), false))
+                .result()
+                .message())
+        : Optional.empty();
+  }
+
+  /** Returns the object of a result, or throws its error. */
+  static Tree body(ApiResult result) {
+    if (!result.succeeded()) {
+      throw new ToolException(result.message());
+    }
+    return result.body();
   }
 
   private boolean hasLeader(KubeNode node) {

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.kube.tools;
 
 import dev.swarmsim.kubernetes.api.ApiRequest;
-import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.etcd.EtcdError;
 import dev.swarmsim.kubernetes.etcd.EtcdPeer;
 import dev.swarmsim.kubernetes.etcd.MemberChange;
@@ -9,12 +8,12 @@ import dev.swarmsim.kubernetes.etcd.MemberTable;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Times;
-import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
+import dev.swarmsim.simulator.kube.kubeadm.KubeadmFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +26,9 @@ import java.util.concurrent.CompletableFuture;
 final class KubeadmJoin {
   /** kubeadm's default for {@code timeouts.discovery} and {@code timeouts.tlsBootstrap}. */
   private static final long DISCOVERY_NANOS = 5 * Times.MINUTE;
+
+  /** kubeadm's default for {@code timeouts.controlPlaneComponentHealthCheck}. */
+  private static final long HEALTH_NANOS = 4 * Times.MINUTE;
 
   private static final String PHASE = "error execution phase ";
 
@@ -56,20 +58,37 @@ final class KubeadmJoin {
         operands.stream()
             .findFirst()
             .flatMap(endpoint -> run.etcd().urls().machine(endpoint.split(":", -1)[0]));
-    if (named.isEmpty() && !operands.isEmpty()) {
+    if (named.isEmpty()
+        && !operands.isEmpty()
+        && !operands.getFirst().startsWith(KubeadmFiles.BALANCER + ":")) {
       run.note(
           operands.getFirst()
               + " is no machine, so it stands for a load balancer before the control planes");
+    }
+    boolean isKnown =
+        named.isPresent()
+            || operands.stream().anyMatch(one -> one.startsWith(KubeadmFiles.BALANCER + ":"));
+    if (isKnown && !operands.getFirst().endsWith(":6443") && run.checksCredentials()) {
+      throw new ToolException(
+          PHASE
+              + "preflight: couldn't validate the identity of the API Server: dial tcp %s: connect: connection refused"
+                  .formatted(operands.getFirst()));
     }
     return named.map(List::of).orElse(run.cluster().controlPlanes());
   }
 
   private CompletableFuture<?> join() {
+    var tokens = new KubeadmTokens(run, cluster);
+    tokens.checkFlags();
     preflight();
     cluster.announceConfiguration("preflight");
     return KubeadmClient.wrapped(
             PHASE + "preflight: couldn't validate the identity of the API Server",
-            run.retry(DISCOVERY_NANOS, cluster::readConfiguration))
+            run.retry(
+                    DISCOVERY_NANOS,
+                    () -> cluster.readConfiguration().thenCompose(found -> tokens.checkToken()))
+                .thenRun(tokens::checkAuthority))
+        .thenCompose(found -> controlPlane ? tokens.checkCertificates() : ToolRun.done())
         .thenCompose(found -> controlPlane ? checkEtcd() : ToolRun.done())
         .thenCompose(none -> requireFreeName())
         .thenCompose(none -> controlPlane ? joinEtcd() : startWorker())
@@ -78,6 +97,7 @@ final class KubeadmJoin {
                 KubeadmClient.wrapped(
                     PHASE + "kubelet-wait-bootstrap",
                     run.retry(DISCOVERY_NANOS, this::registerNode)))
+        .thenCompose(none -> awaitControlPlane())
         .thenRun(
             () ->
                 run.print(
@@ -96,7 +116,11 @@ final class KubeadmJoin {
     }
     var errors = new ArrayList<String>();
     KubeNode node = run.node();
-    if (node.role() != KubeNode.Role.NONE && !node.isReplaced()) {
+    boolean configured =
+        node.kubeadm()
+            .map(own -> own.files().read(KubeadmFiles.KUBELET_CONF).isPresent())
+            .orElse(node.role() != KubeNode.Role.NONE);
+    if (configured && !node.isReplaced()) {
       errors.add(
           "FileAvailable--etc-kubernetes-kubelet.conf]: /etc/kubernetes/kubelet.conf already"
               + " exists");
@@ -239,7 +263,7 @@ final class KubeadmJoin {
   private CompletableFuture<Void> registerNode() {
     return cluster
         .send(ApiRequest.get(ApiKind.NODE, "", machine))
-        .thenApply(KubeadmJoin::body)
+        .thenApply(KubeadmClient::body)
         .thenCompose(
             node ->
                 !controlPlane || node.labels().get(Nodes.CONTROL_PLANE) != null
@@ -252,13 +276,24 @@ final class KubeadmJoin {
                                     .plus(
                                         "spec.taints",
                                         Nodes.taint(Nodes.CONTROL_PLANE, "NoSchedule"))))
-                        .thenAccept(KubeadmJoin::body));
+                        .thenAccept(KubeadmClient::body));
   }
 
-  private static Tree body(ApiResult result) {
-    if (!result.succeeded()) {
-      throw new ToolException(result.message());
+  /** Waits for the programs that the kubelet starts, if it is the one that does. */
+  private CompletableFuture<Void> awaitControlPlane() {
+    if (!controlPlane || !run.cluster().hasStaticPods()) {
+      return ToolRun.done();
     }
-    return result.body();
+    run.print(
+        "[control-plane-check] Waiting for healthy control plane components. This can take up to"
+            + " 4m0s");
+    return run.retry(
+        HEALTH_NANOS,
+        () -> {
+          if (!run.node().kubeadm().orElseThrow().containers().health().servesRequests()) {
+            throw new ToolException(PHASE + "wait-control-plane: kube-apiserver check failed");
+          }
+          return ToolRun.done();
+        });
   }
 }

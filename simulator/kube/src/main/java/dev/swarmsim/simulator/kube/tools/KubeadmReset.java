@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.etcd.MemberChange;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
+import dev.swarmsim.simulator.machine.CommandConsole;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,7 +24,7 @@ final class KubeadmReset {
     if (!skipped.isEmpty() && !skipped.equals(REMOVAL)) {
       throw new ToolException(
           "swarmsim can skip only the phase %s, not \"%s\"".formatted(REMOVAL, skipped));
-    } else if (!run.line().isOn("force")) {
+    } else if (!run.line().isOn("force") && !isConfirmed(run)) {
       run.print("[reset] Are you sure you want to proceed? [y/N]: ");
       run.note("nothing can be typed here; add --force");
       throw new ToolException("aborted reset operation");
@@ -34,6 +35,14 @@ final class KubeadmReset {
         node.role() == KubeNode.Role.CONTROL_PLANE && node.etcdPod().flags().isPresent();
     return (isMember && skipped.isEmpty() ? leaveEtcd(run) : ToolRun.done())
         .thenRun(() -> cleanUp(run));
+  }
+
+  private static boolean isConfirmed(ToolRun run) {
+    return run.site()
+        .console()
+        .flatMap(CommandConsole::input)
+        .filter(answer -> answer.matches("(?is)y(es)?(\n.*)?"))
+        .isPresent();
   }
 
   private static CompletableFuture<Void> leaveEtcd(ToolRun run) {

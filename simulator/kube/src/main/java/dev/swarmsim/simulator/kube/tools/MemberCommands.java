@@ -100,10 +100,14 @@ final class MemberCommands {
       throw new ToolException("member peer urls not provided", ToolException.BAD_ARGUMENTS);
     }
     String url = run.etcd().urls().canonical(run.line().text("peer-urls", ""));
+    noteIfUnreachable(run, url);
+    return url;
+  }
+
+  static void noteIfUnreachable(ToolRun run, String url) {
     if (run.etcd().urls().peerMachine(url).isEmpty()) {
       run.note("no machine has the peer URL %s; etcd listens with TLS on port 2380".formatted(url));
     }
-    return url;
   }
 
   static CompletableFuture<?> remove(ToolRun run) {

@@ -2,13 +2,18 @@ package dev.swarmsim.simulator.kube.tools;
 
 import dev.swarmsim.kubernetes.etcd.RevisionStore;
 import dev.swarmsim.simulator.kube.etcd.DatabaseCopy;
+import dev.swarmsim.simulator.kube.etcd.EtcdFiles;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.etcd.SnapshotFiles;
+import dev.swarmsim.simulator.kube.kubeadm.KubeadmFiles;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 
@@ -16,6 +21,9 @@ import java.util.zip.CRC32C;
 final class SnapshotCommands {
   private static final String DATABASE = "/member/snap/db";
   private static final String DEFAULT_URL = "http://localhost:2380";
+
+  /** The exit code of etcdctl for a snapshot that it could not save. */
+  private static final int INTERRUPTED = 5;
 
   private SnapshotCommands() {}
 
@@ -27,21 +35,56 @@ final class SnapshotCommands {
       throw new ToolException(
           "snapshot must be requested to one selected node, not multiple [%s]"
               .formatted(String.join(" ", etcd.endpoints())),
-          5);
+          INTERRUPTED);
+    }
+    if (etcd.handshakeError().isPresent() && !run.line().flags().containsKey("command-timeout")) {
+      // Unlike the other commands, this one has no timeout by default.
+      run.site()
+          .console()
+          .ifPresent(
+              console ->
+                  console.printError(
+                      "swarmsim: this waits forever, as the real one does; "
+                          + ClientCertificates.ADVICE
+                          + "\n"));
+      return new CompletableFuture<>();
     }
     return etcd.voter()
         .thenAccept(
             member -> {
-              run.etcd().snapshots().save(path, member.copy());
+              write(run, path, member.copy());
               run.print("Snapshot saved at " + path);
               run.print("Server version " + ToolOutput.STORAGE_VERSION);
             });
   }
 
+  private static void write(ToolRun run, String path, DatabaseCopy copy) {
+    if (!run.cluster().hasStaticPods()) {
+      run.etcd().snapshots().save(path, copy);
+      return;
+    }
+    String content = run.node().etcdPod().files().orElseThrow().snapshot(copy);
+    KubeadmFiles files = run.node().kubeadm().orElseThrow().files();
+    try {
+      run.site()
+          .console()
+          .ifPresentOrElse(
+              console -> console.write(path, content),
+              () -> files.write(run.hostPath(path), content));
+    } catch (UncheckedIOException failed) {
+      String cause =
+          failed.getMessage().contains("not simulated")
+              ? "swarmsim does not have this directory"
+              : failed.getMessage().replaceFirst(".*?: ", "").toLowerCase(Locale.ROOT);
+      throw new ToolException(
+          "could not open %1$s.part (open %1$s.part: %2$s)".formatted(path, cause), INTERRUPTED);
+    }
+  }
+
   static CompletableFuture<?> status(ToolRun run) {
     var output = new ToolOutput(run);
     DatabaseCopy copy =
-        read(run, run.line().operand("snapshot status requires exactly one argument"));
+        read(run, run.line().operand("snapshot status requires exactly one argument")).copy();
     RevisionStore store = copy.store();
     var checksum = new CRC32C();
     checksum.update(copy.data().toByteArray());
@@ -72,23 +115,38 @@ final class SnapshotCommands {
       throw new ToolException(
           "--mark-compacted required if --revision-bump > 0", ToolException.BAD_ARGUMENTS);
     }
-    DatabaseCopy copy = read(run, path);
-    if (run.etcd().snapshots().find(path).isEmpty() && !line.isOn("skip-hash-check")) {
+    EtcdFiles.Database database = read(run, path);
+    DatabaseCopy copy = database.copy();
+    if (!database.hasHash() && !line.isOn("skip-hash-check")) {
       throw new ToolException("snapshot missing hash but --skip-hash-check=false");
     }
     EtcdPod pod = run.node().etcdPod();
     String name = line.text(EtcdFlags.NAME, "default");
     String directory = line.text(EtcdFlags.DATA_DIR, name + ".etcd");
+    if (pod.hasData(run.hostPath(directory))) {
+      throw new ToolException(
+          "data-dir \"%s\" not empty or could not be read".formatted(directory));
+    }
     pod.restore(
         path,
         copy,
         pod.defaultFlags()
             .with(EtcdFlags.NAME, name)
-            .with(EtcdFlags.DATA_DIR, directory)
+            .with(EtcdFlags.DATA_DIR, run.hostPath(directory))
             .with(EtcdFlags.CLUSTER, line.text(EtcdFlags.CLUSTER, "default=" + DEFAULT_URL))
             .with(EtcdFlags.PEER_URL, line.text(EtcdFlags.PEER_URL, DEFAULT_URL))
             .with(EtcdFlags.TOKEN, line.text(EtcdFlags.TOKEN, EtcdFlags.DEFAULT_TOKEN)),
         bump);
+    SortedMap<String, String> members =
+        run.etcd().urls().cluster(line.text(EtcdFlags.CLUSTER, "default=" + DEFAULT_URL));
+    if (members.size() > 1) {
+      members.values().forEach(url -> MemberCommands.noteIfUnreachable(run, url));
+    }
+    if (bump == 0 && run.checksCredentials()) {
+      run.note(
+          "once etcd runs on this directory, restart the control plane and the kubelets. Without"
+              + " --bump-revision and --mark-compacted, their lists stay outdated");
+    }
     run.warn(
         "restored snapshot\t"
             + Json.compact(new JsonObject().put("path", path).put("data-dir", directory).build()));
@@ -96,14 +154,25 @@ final class SnapshotCommands {
   }
 
   /** Returns a saved snapshot, or the database in a data directory of this machine. */
-  private static DatabaseCopy read(ToolRun run, String path) {
+  private static EtcdFiles.Database read(ToolRun run, String path) {
     if (run.line().command().name().startsWith("etcdctl")) {
       run.note("since etcd 3.6, only etcdutl has this command");
     }
+    EtcdPod pod = run.node().etcdPod();
     String normal = SnapshotFiles.normal(path);
-    Optional<DatabaseCopy> copy = run.etcd().snapshots().find(path);
-    if (copy.isEmpty() && normal.endsWith(DATABASE)) {
-      copy = run.node().etcdPod().copy(normal.substring(0, normal.length() - DATABASE.length()));
+    Optional<EtcdFiles.Database> copy =
+        pod.files()
+            .flatMap(files -> files.database(run.hostPath(path)))
+            .or(
+                () ->
+                    run.etcd()
+                        .snapshots()
+                        .find(path)
+                        .map(saved -> new EtcdFiles.Database(saved, true)));
+    if (copy.isEmpty() && pod.files().isEmpty() && normal.endsWith(DATABASE)) {
+      copy =
+          pod.copy(normal.substring(0, normal.length() - DATABASE.length()))
+              .map(found -> new EtcdFiles.Database(found, false));
     }
     List<String> saved = run.etcd().snapshots().names();
     if (copy.isEmpty() && !saved.isEmpty()) {

@@ -7,11 +7,13 @@ import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandConsole;
 import dev.swarmsim.simulator.machine.ConsoleClient;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +25,13 @@ import java.util.stream.Stream;
 public record ToolClient(String name, KubeSoftware cluster)
     implements CommandClient, ConsoleClient {
   private static final int INTERRUPTED = 130;
+
+  /**
+   * The flags that count where a tool {@linkplain ToolRun#checksCredentials checks credentials}.
+   */
+  private static final Pattern CREDENTIALS =
+      Pattern.compile(
+          "--(cacert|cert|key|insecure-skip-tls-verify|token|discovery-token.*|certificate-key)");
 
   /** Returns what is wrong with the command or the flags of a line, without running it. */
   public static Optional<String> validate(String program, String line) {
@@ -41,6 +50,10 @@ public record ToolClient(String name, KubeSoftware cluster)
 
   @Override
   public Running start(String machine, String text) {
+    return start(machine, text, ToolSite.STEP, List.of());
+  }
+
+  private Running start(String machine, String text, ToolSite site, List<String> notes) {
     ToolLine line;
     try {
       line = ToolLine.parse(name, text);
@@ -51,8 +64,9 @@ public record ToolClient(String name, KubeSoftware cluster)
     if (inaccessible.isPresent()) {
       return failed("swarmsim: " + inaccessible.get());
     }
-    var run = new ToolRun(cluster, machine, line);
-    noteOnUnused(line).ifPresent(run::note);
+    var run = new ToolRun(cluster, machine, line, site);
+    notes.forEach(run::note);
+    noteOnUnused(line, run.checksCredentials()).ifPresent(run::note);
     CompletableFuture<?> unused =
         ToolRun.done()
             .thenCompose(none -> line.command().action().apply(run))
@@ -60,16 +74,26 @@ public record ToolClient(String name, KubeSoftware cluster)
     return new Running(run.result(), () -> run.end(INTERRUPTED, ""));
   }
 
-  /** Like the real tools, it takes a flag from a variable such as {@code ETCDCTL_ENDPOINTS}. */
   @Override
   public Running start(String machine, List<String> arguments, CommandConsole console) {
+    if (cluster.hasStaticPods()) {
+      // A step would need no certificates, and has another directory.
+      console.usesShell();
+    }
+    return start(machine, arguments, console.variables(), ToolSite.of(console));
+  }
+
+  /** Like the real tools, it takes a flag from a variable such as {@code ETCDCTL_ENDPOINTS}. */
+  Running start(
+      String machine, List<String> arguments, Map<String, String> variables, ToolSite site) {
     String text = arguments.stream().map(DockerCommandLine::quote).collect(Collectors.joining(" "));
     if (validate(name, text).isPresent()) {
       return start(machine, text);
     }
     ToolLine line = ToolLine.parse(name, text);
     String prefix = name.matches("etcd|etcdctl") ? name.toUpperCase(Locale.ROOT) + "_" : "=";
-    for (Map.Entry<String, String> variable : console.variables().entrySet()) {
+    var notes = new ArrayList<String>();
+    for (Map.Entry<String, String> variable : variables.entrySet()) {
       if (!variable.getKey().startsWith(prefix) || variable.toString().equals("ETCDCTL_API=3")) {
         continue;
       }
@@ -83,26 +107,39 @@ public record ToolClient(String name, KubeSoftware cluster)
       } else if (line.command().accepts(flag) || line.command().accepts(flag + "=")) {
         text += " " + DockerCommandLine.quote("--" + flag + "=" + variable.getValue());
       } else if (!flag.matches("endpoints|cacert|cert|key")) {
-        console.printError("swarmsim: the variable " + variable.getKey() + " has no effect here\n");
+        notes.add("the variable " + variable.getKey() + " has no effect here");
       }
     }
+    site.console()
+        .filter(any -> !cluster.hasStaticPods())
+        .ifPresent(console -> reserve(line, console));
+    return start(machine, text, site, notes);
+  }
+
+  /** Makes the shell refuse the paths that are only names. */
+  private static void reserve(ToolLine line, CommandConsole console) {
     if (line.command().name().endsWith("snapshot save") && line.operands().size() == 1) {
       console.reserve(
           line.operands().getFirst(),
-          "a snapshot is no file here; etcdutl finds it by this name on every machine");
+          "a snapshot is a file only with static pods; etcdutl finds it by this name on every"
+              + " machine");
     } else if (line.flags().containsKey("data-dir")) {
       console.reserve(
-          line.flags().get("data-dir"), "the files in a data directory of etcd are not simulated");
+          line.flags().get("data-dir"),
+          "the files in a data directory of etcd are simulated only with static pods");
     }
-    return start(machine, text);
   }
 
-  private static Optional<String> noteOnUnused(ToolLine line) {
-    return line.unused().isEmpty()
+  private static Optional<String> noteOnUnused(ToolLine line, boolean checksCredentials) {
+    List<String> unused =
+        line.unused().stream()
+            .filter(flag -> !checksCredentials || !CREDENTIALS.matcher(flag).matches())
+            .toList();
+    return unused.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "not used: %s. Certificates and tokens have no keys here, and each program has kubeadm's ports"
-                .formatted(String.join(", ", line.unused())));
+                .formatted(String.join(", ", unused)));
   }
 
   /** Returns the standard error of a line of etcdctl for each way in which etcd can reject it. */
@@ -124,7 +161,7 @@ public record ToolClient(String name, KubeSoftware cluster)
       return List.of();
     }
     String note =
-        noteOnUnused(ToolLine.parse("etcdctl", line))
+        noteOnUnused(ToolLine.parse("etcdctl", line), false)
             .map(text -> "swarmsim: " + text + "\n")
             .orElse("");
     return messages.map(message -> note + "Error: " + message + "\n").toList();

@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.kube.tools;
 
+import dev.swarmsim.simulator.kubectl.ApiEndpoint;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * One row of the table of commands. A new command is one method and one row.
@@ -37,6 +39,9 @@ record ToolCommand(
           etcdctl("defrag", "cluster", EndpointCommands::defragment),
           etcdctl("alarm list", "", EndpointCommands::alarms),
           etcdctl("alarm disarm", "", EndpointCommands::disarm),
+          etcdctl("get", "prefix keys-only limit=", KeyCommands::get),
+          of("etcdctl version", "", CLIENT + TLS, ToolCommand::version),
+          of("etcdutl version", "", "", ToolCommand::version),
           etcdctl("snapshot save", "", SnapshotCommands::save),
           of("etcdctl snapshot restore", RESTORE, CLIENT + TLS, SnapshotCommands::restore),
           of("etcdctl snapshot status", "write-out=", CLIENT + TLS, SnapshotCommands::status),
@@ -59,8 +64,50 @@ record ToolCommand(
                   + " cri-socket= v=",
               KubeadmJoin::run),
           of("kubeadm reset", "force skip-phases=", "cri-socket= v=", KubeadmReset::run),
+          of(
+              "kubeadm token create",
+              "print-join-command certificate-key= ttl=",
+              "v=",
+              KubeadmTokens::create),
+          of(
+              "kubeadm init phase upload-certs",
+              "upload-certs certificate-key=",
+              "v=",
+              KubeadmTokens::uploadCertificates),
+          of("kubeadm certs certificate-key", "", "", KubeadmTokens::newKey),
+          of("kubeadm version", "", "", ToolCommand::version),
           of("kubeadm certs check-expiration", "", "", KubeadmCerts::check),
           of("kubeadm certs renew all", "", "", KubeadmCerts::renew));
+
+  /**
+   * Returns the command that {@code --help} runs, which lists those of a program that begin with
+   * some words.
+   */
+  static ToolCommand help(List<ToolCommand> commands) {
+    return of(
+        commands.getFirst().nameWords().getFirst() + " --help",
+        "",
+        "",
+        run -> {
+          run.print("swarmsim simulates these commands and flags:");
+          for (ToolCommand command : commands) {
+            run.print(
+                command.flags.stream()
+                    .map(flag -> " --" + flag)
+                    .collect(Collectors.joining("", "  " + command.name, "")));
+          }
+          return ToolRun.done();
+        });
+  }
+
+  private static CompletableFuture<?> version(ToolRun run) {
+    String program = run.line().command().nameWords().getFirst();
+    run.print(
+        program.equals("kubeadm")
+            ? "kubeadm version: &version.Info{GitVersion:\"" + ApiEndpoint.VERSION + "\"}"
+            : program + " version: " + ToolOutput.VERSION + "\nAPI version: 3.6");
+    return ToolRun.done();
+  }
 
   private static ToolCommand etcdctl(
       String name, String flags, Function<ToolRun, CompletableFuture<?>> action) {

@@ -26,7 +26,12 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
     var flags = new TreeMap<String, String>();
     for (var rest = new ArrayDeque<>(split(line)); !rest.isEmpty(); ) {
       String word = rest.remove();
-      if (word.length() > 1 && word.startsWith("-")) {
+      if (word.matches("-h|--help") || (word.equals("help") && words.size() == 1)) {
+        List<ToolCommand> meant =
+            commands.stream().filter(one -> fits(one.nameWords(), words)).toList();
+        return new ToolLine(
+            ToolCommand.help(meant.isEmpty() ? commands : meant), List.of(), new TreeMap<>());
+      } else if (word.length() > 1 && word.startsWith("-")) {
         if (words.size() > 1 && commands.stream().noneMatch(one -> fits(one.nameWords(), words))) {
           // The missing command is the cause, and not its flag.
           break;

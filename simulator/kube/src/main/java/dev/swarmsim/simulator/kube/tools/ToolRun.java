@@ -13,6 +13,7 @@ final class ToolRun {
   private final KubeSoftware cluster;
   private final String machine;
   private final ToolLine line;
+  private final ToolSite site;
   private final StringBuilder out = new StringBuilder();
   private final StringBuilder err = new StringBuilder();
   private final CompletableFuture<CommandClient.Result> result = new CompletableFuture<>();
@@ -20,7 +21,8 @@ final class ToolRun {
   /** Those before the command, which the next one ends. */
   private final int powerCuts;
 
-  ToolRun(KubeSoftware cluster, String machine, ToolLine line) {
+  ToolRun(KubeSoftware cluster, String machine, ToolLine line, ToolSite site) {
+    this.site = site;
     this.cluster = cluster;
     this.machine = machine;
     this.line = line;
@@ -50,6 +52,20 @@ final class ToolRun {
 
   ToolLine line() {
     return line;
+  }
+
+  ToolSite site() {
+    return site;
+  }
+
+  /** Returns whether it needs certificates and tokens, as on a real cluster. */
+  boolean checksCredentials() {
+    return site.isTyped() && cluster.hasStaticPods();
+  }
+
+  /** Returns where a path is on the machine. Without static pods, a path is only a name. */
+  String hostPath(String path) {
+    return cluster.hasStaticPods() ? site.hostPath().apply(path) : path;
   }
 
   long nowNanos() {

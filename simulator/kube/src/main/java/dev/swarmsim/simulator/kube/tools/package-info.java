@@ -6,6 +6,9 @@
  * ToolLine}, and passes a {@link ToolRun} to the command. Commands reach members through an {@link
  * EtcdConnection}, which takes virtual time but sends no message.
  *
- * <p>There is no access to keys. Internal: not a supported API.
+ * <p>With static pods, {@link KubeadmSystem} gives the shell its files, {@link Crictl} and {@link
+ * ProcessPrograms}.
+ *
+ * <p>There is no access to the values of keys. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kube.tools;

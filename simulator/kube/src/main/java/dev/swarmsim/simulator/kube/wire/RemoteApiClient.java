@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,6 +36,9 @@ import java.util.random.RandomGenerator;
  * do.
  */
 public final class RemoteApiClient implements ApiClient {
+  /** The message of a request whose server has its port closed; see {@link #onFailure}. */
+  public static final String REFUSED = "the connection to the API server was refused";
+
   private static final long TIMEOUT_NANOS = 10 * Times.SECOND;
   private static final long PING_NANOS = 30 * Times.SECOND;
   private static final long RECONNECT_NANOS = Times.SECOND;
@@ -84,6 +88,7 @@ public final class RemoteApiClient implements ApiClient {
 
   private Optional<RandomGenerator> jitter = Optional.empty();
   private BooleanSupplier refused = () -> false;
+  private Optional<BiConsumer<ApiRequest, ApiResult>> onFailure = Optional.empty();
   private String server;
   private boolean reconnecting;
   private boolean timing;
@@ -115,6 +120,23 @@ public final class RemoteApiClient implements ApiClient {
     refused = portIsClosed;
   }
 
+  /** Sets the listener for requests that are forbidden, or that the server fails. */
+  public void onFailure(BiConsumer<ApiRequest, ApiResult> listener) {
+    onFailure = Optional.of(listener);
+  }
+
+  private Consumer<ApiResult> reporting(ApiRequest request, Consumer<ApiResult> receiver) {
+    return result -> {
+      if (result.isServerError() || result.code() == 403) {
+        onFailure
+            .orElseThrow()
+            .accept(
+                request, refused.getAsBoolean() ? new ApiError(503, "", REFUSED).result() : result);
+      }
+      receiver.accept(result);
+    };
+  }
+
   private void ping() {
     transmit(new KubeMessage.Ping(List.copyOf(watches.keySet())));
     timers.after(PING_NANOS, this::ping);
@@ -129,7 +151,8 @@ public final class RemoteApiClient implements ApiClient {
   }
 
   @Override
-  public void send(ApiRequest request, Consumer<ApiResult> result) {
+  public void send(ApiRequest request, Consumer<ApiResult> receiver) {
+    Consumer<ApiResult> result = onFailure.isPresent() ? reporting(request, receiver) : receiver;
     if (refused.getAsBoolean()) {
       timers.after(Times.MILLISECOND, () -> result.accept(connectionLost()));
     } else {

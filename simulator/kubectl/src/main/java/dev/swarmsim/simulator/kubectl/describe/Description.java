@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kubectl.describe;
 
 import dev.swarmsim.kubernetes.object.Owners;
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -137,11 +138,15 @@ final class Description {
   void events() {
     List<Tree> events =
         related(ApiKind.EVENT)
-            // A kubelet gives the node's name as its uid.
+            // A kubelet gives the node's name as its uid, and knows a static pod by another.
             .filter(
                 event ->
-                    List.of(object.uid(), object.name()).contains(event.text("involvedObject.uid")))
-            .filter(event -> event.text("involvedObject.kind").equals(object.text("kind")))
+                    List.of(object.uid(), object.name(), object.annotations().value(Pods.MIRROR))
+                        .contains(event.text("involvedObject.uid")))
+            .filter(
+                event ->
+                    event.has("involvedObject.uid")
+                        && event.text("involvedObject.kind").equals(object.text("kind")))
             .sorted(Comparator.comparing(event -> event.text("lastTimestamp")))
             .toList();
     heading(0, "Events", events.isEmpty());

@@ -39,6 +39,9 @@ record DockerWords(boolean kubectl, List<String> words) {
           "list",
           "health",
           "check-expiration",
+          "version",
+          "token",
+          "upload-certs",
           "--dry-run",
           "--help",
           "-h");

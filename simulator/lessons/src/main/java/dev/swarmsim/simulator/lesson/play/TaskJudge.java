@@ -113,7 +113,11 @@ final class TaskJudge {
 
   /** Returns whether a command may turn out to be another way to the goal. */
   boolean mayAccept(DockerWords typed) {
-    return goal.isPresent() && commands().anyMatch(typed::sameGroup);
+    // Which commands a line of the shell runs may show only when it runs.
+    boolean hasLine =
+        solution.stream()
+            .anyMatch(step -> step.action() instanceof Action.Command command && command.isShell());
+    return goal.isPresent() && (hasLine || commands().anyMatch(typed::sameGroup));
   }
 
   /** Says what is wrong with a fault that the task does not accept. */

@@ -101,6 +101,11 @@ public final class Injectors {
     for (String name : names) {
       if (!infrastructure.machine(name).powered()) {
         injection.miss(name, name + " is off; restart the whole machine");
+      } else if (infrastructure.node(name).programs().contains(process)
+          && !infrastructure.node(name).services().contains(process)) {
+        injection.miss(
+            name,
+            "the %s on %s is a static pod, which only its kubelet starts".formatted(process, name));
       } else if (!infrastructure.stoppedPrograms(name).contains(process)) {
         injection.miss(name, "%s has no stopped %s".formatted(name, process));
       } else {

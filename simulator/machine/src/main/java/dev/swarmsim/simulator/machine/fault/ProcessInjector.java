@@ -31,6 +31,11 @@ public final class ProcessInjector {
         infrastructure.kill(name, process);
         injection.log("the %s on %s is killed".formatted(process.name(), name));
         injection.add(new FaultEffect.Killed(name, process.name()));
+        if (program.isPresent() && !infrastructure.node(name).services().contains(process.name())) {
+          injection.log(
+              "it is a static pod, so its kubelet starts it again; to keep it down, move its"
+                  + " manifest away");
+        }
       }
     }
     infrastructure.changed();

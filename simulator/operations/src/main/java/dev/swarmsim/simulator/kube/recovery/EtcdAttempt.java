@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.kube.recovery;
 
+import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.harm.Harm;
@@ -17,7 +19,7 @@ import dev.swarmsim.simulator.maintenance.Attempt;
 import dev.swarmsim.simulator.maintenance.ProcedureLog;
 import dev.swarmsim.simulator.recovery.RecoveryResult;
 import dev.swarmsim.simulator.rehearsal.Finding;
-import dev.swarmsim.simulator.rehearsal.StepWords;
+import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.ArrayList;
@@ -29,12 +31,16 @@ final class EtcdAttempt {
   private static final long MAX_ELECTION_NANOS = 2 * Times.MINUTE;
 
   private final KubeRehearsal rehearsal;
+  private final List<String> newMachines;
   private final WorkloadWatch watch;
   private final ProcedureLog log;
   private final Optional<AbandonedWrites> abandonedBefore;
   private boolean rejected;
+  private String failure = "";
 
-  EtcdAttempt(KubeRehearsal rehearsal) {
+  /** Begins on a cluster that has some machines only to try the joins of new control planes. */
+  EtcdAttempt(KubeRehearsal rehearsal, List<String> newMachines) {
+    this.newMachines = newMachines;
     this.rehearsal = rehearsal;
     this.watch = rehearsal.watch();
     this.log = new ProcedureLog(rehearsal, rehearsal.assumptions());
@@ -45,34 +51,54 @@ final class EtcdAttempt {
     return rehearsal.software();
   }
 
+  List<String> newMachines() {
+    return newMachines;
+  }
+
   KubeState state() {
     return rehearsal.state();
   }
 
-  /** Adds a step for the operator, whose effect the caller brings about; the line may be empty. */
-  void instruct(String line, String comment) {
+  /** Adds a step for the operator that is no command. */
+  void instruct(String comment) {
+    show("", comment);
+  }
+
+  /** Adds a command, which the caller runs with the values for its placeholders. */
+  void show(String line, String comment) {
     if (!rejected) {
       log.command(line, comment);
     }
   }
 
-  /** Adds a command that is run as it is shown. */
-  void type(String machine, String comment, String line) {
-    instruct(line, "on " + machine + (comment.isEmpty() ? "" : ": " + comment));
-    run(machine, line);
+  /** Adds a command, and runs it as it is shown. Returns the last line of its output. */
+  String type(String machine, String comment, String line) {
+    String remark = "on " + machine + ": " + comment;
+    show(line, remark);
+    return run(machine, line + "  # " + remark);
   }
 
-  /** Runs a command of kubectl or of a tool. After one that fails, no other is run or shown. */
-  void run(String machine, String line) {
+  /** Runs a line in the shell of a machine. After one that fails, no other is run or shown. */
+  String run(String machine, String line) {
     if (rejected) {
-      return;
+      return "";
     }
-    List<String> words = DockerCommandLine.parse(line);
-    CommandEnd end = rehearsal.typeOn(machine, words.getFirst(), words.subList(1, words.size()));
-    rejected = end.exitCode() != 0;
-    if (rejected) {
-      log.note(Tone.BAD, "the last step fails: " + end.output().strip().replace('\n', ' '));
+    try {
+      CommandEnd end = rehearsal.typeOn(machine, line);
+      if (end.exitCode() != 0) {
+        reject("the last step fails: " + end.output().strip().replace('\n', ' '));
+      }
+      return end.output().strip().replaceFirst("(?s).*\n", "");
+    } catch (RehearsalException endless) {
+      reject("the last step does not end");
+      return "";
     }
+  }
+
+  private void reject(String why) {
+    rejected = true;
+    failure = why;
+    log.note(Tone.BAD, why);
   }
 
   void inject(Fault fault) {
@@ -91,11 +117,40 @@ final class EtcdAttempt {
 
   /** Deletes a node, and lets go of finalizers whose controllers do not run on the copy. */
   void deleteNode(String on, String node, String comment) {
-    instruct("kubectl delete node " + StepWords.join(List.of(node)), "on " + on + ": " + comment);
-    run(on, "kubectl delete node --wait=false " + DockerCommandLine.quote(node));
+    boolean waits =
+        software()
+            .objects()
+            .find(ApiKind.NODE, "", node)
+            .filter(one -> one.has(Owners.FINALIZERS))
+            .isEmpty();
+    type(
+        on,
+        comment,
+        "kubectl delete node " + DockerCommandLine.quote(node) + (waits ? "" : " --wait=false"));
     if (!rejected) {
       rehearsal.releaseNodes(watch).forEach(text -> log.note(Tone.WARNING, text));
     }
+  }
+
+  /** Like {@link #finish()}, and then runs steps whose machines are no part of the result. */
+  RecoveryResult finish(Runnable onNewMachines) {
+    RecoveryResult result = finish();
+    if (!rejected) {
+      onNewMachines.run();
+    }
+    if (!rejected || !result.works()) {
+      return result;
+    }
+    var losses = new ArrayList<>(result.losses());
+    losses.add(Finding.of(Tone.BAD, failure));
+    return new RecoveryResult(
+        false,
+        result.commands(),
+        losses,
+        result.impacts(),
+        result.after(),
+        result.nodes(),
+        result.run());
   }
 
   RecoveryResult finish() {

@@ -14,6 +14,9 @@ import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.recovery.RecoveryWay;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.Runs;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -23,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /** Tries the ways to restore etcd's lost quorum, each on its own copy of the cluster. */
 public final class EtcdRecovery {
@@ -30,7 +34,8 @@ public final class EtcdRecovery {
   private static final String LAYOUT =
       "The steps assume kubeadm's layout: etcd is a static pod on each control plane, with its data"
           + " in /var/lib/etcd. They do not fit k3s, RKE2, Talos, OpenShift or an external etcd,"
-          + " which have their own commands.";
+          + " which have their own commands. To practise them, serve the cluster with"
+          + " --static-pods.";
 
   private final KubeRehearsal rehearsal;
   private final List<String> lost;
@@ -211,17 +216,40 @@ public final class EtcdRecovery {
                     name -> software.node(name).etcd().map(EtcdMember::appliedIndex).orElse(0L))));
   }
 
+  /** Returns the cluster as the steps assume it, with a new machine for each lost one. */
+  private ClusterLayout withStaticPods() {
+    ClusterLayout given = rehearsal.scenario().cluster().withStaticPods(true);
+    ClusterLayout grown =
+        given.withSpares(given.spares().times(given.spares().count() + down.size()));
+    // An imported node may have the name of a spare machine.
+    return Set.copyOf(grown.names()).size() == grown.names().size() ? grown : given;
+  }
+
+  /**
+   * Begins an attempt. An etcd that a scenario has killed stays down, although it is a static pod
+   * now.
+   */
+  private EtcdAttempt attempt(KubeRehearsal run) {
+    crash(run);
+    List<String> restarted = down.stream().filter(run.software().liveMembers()::contains).toList();
+    if (!restarted.isEmpty()) {
+      run.inject(new NodeFault.Kill(Target.named(restarted)));
+      run.settle();
+    }
+    List<String> names = run.software().infrastructure().names();
+    return new EtcdAttempt(
+        run, names.subList(rehearsal.software().infrastructure().names().size(), names.size()));
+  }
+
   private List<RecoveryWay> ways(String base, int runCount) {
     var ways = new ArrayList<RecoveryWay>();
+    KubeRehearsal first = rehearsal.freshOn(withStaticPods());
     if (!down.isEmpty()) {
       ways.add(
           new RecoveryWay(
               "restart",
               "If control planes can be started again",
-              Runs.of(
-                  rehearsal.fresh(),
-                  runCount,
-                  run -> EtcdRoutes.restart(new EtcdAttempt(crash(run)), down)),
+              Runs.of(first.fresh(), runCount, run -> EtcdRoutes.restart(attempt(run), down)),
               List.of()));
     }
     var behind =
@@ -239,10 +267,7 @@ public final class EtcdRecovery {
           new RecoveryWay(
               "force-new-cluster",
               "If they are gone for good",
-              Runs.of(
-                  rehearsal.fresh(),
-                  runCount,
-                  run -> new EtcdRoutes(new EtcdAttempt(crash(run)), base).force()),
+              Runs.of(first.fresh(), runCount, run -> new EtcdRoutes(attempt(run), base).force()),
               List.of(behind)));
     }
     var backup =
@@ -254,10 +279,7 @@ public final class EtcdRecovery {
         new RecoveryWay(
             "restore",
             "If that fails, or only a backup is left",
-            Runs.of(
-                rehearsal.fresh(),
-                runCount,
-                run -> new EtcdRoutes(new EtcdAttempt(crash(run)), base).restore()),
+            Runs.of(first, runCount, run -> new EtcdRoutes(attempt(run), base).restore()),
             ways.stream().anyMatch(way -> !way.caveats().isEmpty())
                 ? List.of(behind, backup)
                 : List.of(backup)));

@@ -29,6 +29,7 @@ final class ClusterReader {
           "spare",
           "nodes",
           "quorum-rule",
+          "static-pods",
           "from");
   private static final List<String> GROUP_KEYS =
       Stream.concat(
@@ -67,7 +68,13 @@ final class ClusterReader {
             .flatMap(n -> scalars.oneOf(n, "quorum-rule", List.of("majority", "half")))
             .filter("half"::equals)
             .isPresent();
-    Optional<ClusterLayout> plan = section.flatMap(this::plan);
+    boolean staticPods =
+        section
+            .flatMap(found -> found.get("static-pods"))
+            .flatMap(n -> scalars.flag(n, "static-pods"))
+            .orElse(false);
+    Optional<ClusterLayout> plan =
+        section.flatMap(this::plan).map(read -> read.withStaticPods(staticPods));
     plan.flatMap(ClusterLayout::problem)
         .ifPresent(problem -> problems.add(section.orElseThrow().node(), problem));
     return new Cluster(plan, half ? QuorumRule.HALF : QuorumRule.MAJORITY);

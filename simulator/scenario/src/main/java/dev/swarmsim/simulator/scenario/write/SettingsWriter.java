@@ -24,6 +24,7 @@ final class SettingsWriter {
 
   static FlowMap cluster(ClusterLayout plan, QuorumRule rule, String importedFrom) {
     return machines(plan, importedFrom)
+        .unless(!plan.staticPods(), "static-pods", "true")
         .unless(rule == QuorumRule.MAJORITY, "quorum-rule", rule.name().toLowerCase(Locale.ROOT));
   }
 

@@ -129,6 +129,7 @@ final class ScenarioKeys {
               "from",
               TEXT.as("path"),
               "a swarm file, in place of `managers`, `workers` and `nodes`"),
+          optional("static-pods", FLAG, "whether kubelets run the control plane", "`false`"),
           optional(
               "quorum-rule",
               words("majority", "half"),

@@ -1,0 +1,96 @@
+package dev.swarmsim.simulator.kube.kubeadm;
+
+import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.kube.etcd.EtcdPod;
+import dev.swarmsim.simulator.kube.plane.ElectedProcess;
+import dev.swarmsim.simulator.kube.wire.MessagePort;
+import dev.swarmsim.simulator.kubectl.ApiEndpoint;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The four programs of a control plane. The times are measured on a real one. */
+public enum PlaneProgram {
+  ETCD(EtcdPod.PROGRAM, 2381, 700 * Times.MILLISECOND),
+  API_SERVER("kube-apiserver", MessagePort.API_SERVER, 2_800 * Times.MILLISECOND),
+  CONTROLLER_MANAGER(
+      "kube-controller-manager", MessagePort.CONTROLLER_MANAGER, ElectedProcess.START_NANOS),
+  SCHEDULER("kube-scheduler", MessagePort.SCHEDULER, ElectedProcess.START_NANOS);
+
+  private final String command;
+  private final int healthPort;
+  private final long startNanos;
+
+  PlaneProgram(String command, int healthPort, long startNanos) {
+    this.command = command;
+    this.healthPort = healthPort;
+    this.startNanos = startNanos;
+  }
+
+  public static Optional<PlaneProgram> named(String command) {
+    return Stream.of(values()).filter(program -> program.command.equals(command)).findFirst();
+  }
+
+  /** Returns the program in an image of Kubernetes' registry, whatever its tag. */
+  public static Optional<PlaneProgram> inImage(String image) {
+    return isOfKubernetes(image)
+        ? named(image.replaceFirst(".*?/([^:@]*).*", "$1"))
+        : Optional.empty();
+  }
+
+  /** Returns whether a pod has the image of one of them. */
+  public static boolean isPod(Tree pod) {
+    return pod.trees("spec.containers").stream().anyMatch(one -> isOfKubernetes(one.text("image")));
+  }
+
+  /** Returns whether an image is one of the four, or a misspelling of one. */
+  public static boolean isOfKubernetes(String image) {
+    return image.matches("(registry\\.k8s\\.io|k8s\\.gcr\\.io)/(etcd|kube-(api|con|sch))[^/]*");
+  }
+
+  /** Returns the name of its executable and of its process. */
+  public String command() {
+    return command;
+  }
+
+  /** Returns the time from its start until it serves. */
+  public long startNanos() {
+    return startNanos;
+  }
+
+  public int healthPort() {
+    return healthPort;
+  }
+
+  /** Returns the image that is simulated. */
+  public String image() {
+    return "registry.k8s.io/" + command + ":" + (this == ETCD ? "3.6.5-0" : ApiEndpoint.VERSION);
+  }
+
+  /** Returns whether a tag has the form of a release that is no newer than the simulated one. */
+  boolean isReleased(String image) {
+    return image.matches(
+        this == ETCD
+            ? ".*:3\\.([45]\\.[0-9]{1,2}|6\\.[0-5])-0"
+            : ".*:v1\\.((2[0-9]|3[0-3])\\.1?[0-9]|34\\.[0-3])");
+  }
+
+  /** Returns the path of the manifest that kubeadm writes for it. */
+  public String manifest() {
+    return KubeadmFiles.MANIFESTS + "/" + command + ".yaml";
+  }
+
+  /** Returns the real program's flags, in the form of {@link KnownFlags}. */
+  List<String> flags() {
+    String all =
+        switch (this) {
+          case ETCD -> KnownFlags.ETCD;
+          case API_SERVER -> KnownFlags.SERVING + KnownFlags.API_SERVER;
+          case CONTROLLER_MANAGER ->
+              KnownFlags.SERVING + KnownFlags.ELECTED + KnownFlags.CONTROLLER_MANAGER;
+          case SCHEDULER -> KnownFlags.SERVING + KnownFlags.ELECTED + KnownFlags.SCHEDULER;
+        };
+    return List.of(all.replace('\n', ' ').strip().split(" ", -1));
+  }
+}

@@ -1,0 +1,22 @@
+package dev.swarmsim.simulator.kube.tools;
+
+import dev.swarmsim.simulator.container.files.UnixPaths;
+import dev.swarmsim.simulator.machine.CommandConsole;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Where a tool runs: as a step, in a machine's shell, or in a container.
+ *
+ * @param hostPath returns where a path of the command is on the machine
+ * @param isTyped whether it needs certificates and tokens. A step stands for a command that has
+ *     them
+ */
+record ToolSite(UnaryOperator<String> hostPath, Optional<CommandConsole> console, boolean isTyped) {
+  static final ToolSite STEP =
+      new ToolSite(path -> UnixPaths.resolve("/root", path), Optional.empty(), false);
+
+  static ToolSite of(CommandConsole console) {
+    return new ToolSite(console::resolve, Optional.of(console), true);
+  }
+}
