@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.TestTerminal;
@@ -77,6 +78,25 @@ class OrchestratorTableTest {
       browser.clickText("Start over");
       assertEquals(orchestrator, browser.eval("document.querySelector('dialog select').value"));
       assertEquals(List.of(), browser.problems());
+    }
+  }
+
+  @Test
+  void headlineLeadsFromForbiddenToTheQuorum() throws Exception {
+    String cluster = "orchestrator: kubernetes, static-pods: true, managers: 3, workers: 1";
+    try (var page = new ServedPage(cluster, SEED, Browser.WIDE)) {
+      page.pass(1, 10);
+      for (String node : List.of("cp2", "cp3")) {
+        page.choose(node, "Crash");
+        page.browser.awaitText("[data-node=" + node + "]", "no power");
+      }
+      page.pass(1, 10);
+      page.browser.awaitText(SENTENCE, "No quorum");
+      assertFalse(page.browser.text(SENTENCE).contains("Forbidden"));
+
+      page.pass(1, 120);
+      page.browser.awaitText(SENTENCE, "so kubectl gets Forbidden");
+      assertEquals(List.of(), page.browser.problems());
     }
   }
 

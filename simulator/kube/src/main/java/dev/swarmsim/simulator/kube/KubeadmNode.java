@@ -117,12 +117,12 @@ public final class KubeadmNode implements PlaneContainers.Machine, EtcdPod.Manif
     }
   }
 
-  /** Leaves an empty machine, whose kubelet registers by itself if it had one. */
+  /** Leaves an empty machine, which joins again by itself only if it is a worker. */
   void wipe() {
     containers.clear();
     journal.clear();
     files.reset();
-    if (node.role() != KubeNode.Role.NONE) {
+    if (node.role() == KubeNode.Role.WORKER) {
       files.installWorker();
     }
     if (isControlPlane()) {

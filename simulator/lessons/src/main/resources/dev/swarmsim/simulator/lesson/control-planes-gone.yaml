@@ -8,10 +8,6 @@ setup:
   - wait: 5s
   - kubectl: create deployment web --image nginx --replicas 2
   - until: running(web) == 2
-  - on: cp1
-    shell: >-
-      cd /etc/kubernetes/pki/etcd &&
-      export ETCDCTL_CACERT=$PWD/ca.crt ETCDCTL_CERT=$PWD/server.crt ETCDCTL_KEY=$PWD/server.key && cd
 steps:
   - title: The majority is lost
     say:
@@ -49,11 +45,11 @@ steps:
     then:
       - wait: 2m
       - {on: cp1, shell: "until kubectl get nodes 2>&1 | grep Forbidden; do sleep 5; done"}
-      - {on: cp1, shell: etcdctl endpoint status, shows: no leader}
+      - {on: cp1, etcdctl: endpoint status, shows: no leader}
     why:
       - say: The restarted API server cannot read the roles from etcd, so it forbids everything. Between two restarts, the connection is refused.
         point: cp1
-      - say: etcdctl shows the cause, which is that etcd has no leader. In this lesson, variables on cp1 give it its certificates.
+      - say: etcdctl shows the cause, which is that etcd has no leader. If you type it yourself, it also needs certificates, and says which.
         point: quorum
   - title: The last resort
     say:
@@ -64,7 +60,7 @@ steps:
       - text: None, because it is a new cluster
         why: Despite its name, the flag keeps the data. Only the list of members is new.
       - {text: All that had reached cp1, if: replicas(web) == 2 and writable}
-    task: On cp1, run `vi /etc/kubernetes/manifests/etcd.yaml`, and add `- --force-new-cluster` below the line `- etcd`.
+    task: On cp1, run `vi /etc/kubernetes/manifests/etcd.yaml`, and add `- --force-new-cluster` below the line `- etcd`. The kubelet then needs a while to restart etcd.
     do:
       on: cp1
       shell: sed -i '/^ *- etcd$/a\    - --force-new-cluster' /etc/kubernetes/manifests/etcd.yaml
@@ -76,6 +72,7 @@ steps:
       - {on: cp1, shell: systemctl restart kubelet}
       - until: writable
       - wait: 10s
+      - {on: cp1, kubectl: delete node cp2 cp3}
       - {on: cp1, kubectl: get deployment web}
       - on: cp1
         shell: >-
@@ -102,7 +99,7 @@ steps:
       - {text: None, if: control-planes == 2}
       - text: One
         why: The majority of two is two. Only the third member makes etcd tolerate a failure.
-    task: On n1, run `$(ssh cp1 cat join)`. The file `join` has the command that kubeadm has printed.
+    task: On n1, run the command that kubeadm has printed. It is in the file `join` on cp1.
     do: {on: n1, shell: $(ssh cp1 cat join)}
     goal: control-planes == 2
     then:
@@ -122,13 +119,13 @@ steps:
       - text: It overwrites the new cluster with its old data
         why: It is only one of three in its own list, so it cannot even elect a leader.
       - {text: It exits, if: control-planes == 3 and up(control-planes) == 3, shows: permanently removed}
-    task: On n2, run `$(ssh cp1 cat join)`.
+    task: Run the same command on n2.
     do: {on: n2, shell: $(ssh cp1 cat join)}
     goal: control-planes == 3
     then:
       - restart: cp2
-      - wait: 10s
-      - explain: etcd
+      - wait: 15s
+      - {on: cp2, shell: crictl logs --tail 1 $(crictl ps -a -q --name etcd | head -1)}
     why:
       - say: cp1 has told cp2 that it was removed. Had cp2 and cp3 both returned without reaching cp1, they would have formed a second cluster.
         point: cp2

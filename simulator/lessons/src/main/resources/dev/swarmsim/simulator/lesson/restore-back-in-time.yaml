@@ -8,10 +8,6 @@ setup:
   - wait: 5s
   - kubectl: create deployment web --image nginx --replicas 2
   - until: running(web) == 2
-  - on: cp1
-    shell: >-
-      cd /etc/kubernetes/pki/etcd &&
-      export ETCDCTL_CACERT=$PWD/ca.crt ETCDCTL_CERT=$PWD/server.crt ETCDCTL_KEY=$PWD/server.key && cd
 steps:
   - title: A snapshot
     say:

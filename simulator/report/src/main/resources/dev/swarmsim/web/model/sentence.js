@@ -152,7 +152,7 @@ function machineTrouble({machines, orchestrator, words}, {voters, reach}) {
   const away = machines.filter(machine => machine.status && (unreachable(machine, orchestrator) || machine.status === "down")
     || voters.includes(machine.name) && !reach.includes(machine.name));
   const word = away.every(machine => machine.state === "off") ? "down" : "not available";
-  const [stopped] = machines.flatMap(({name, processes}) => processes.filter(({state}) => state !== "up")
+  const [stopped] = machines.filter(({state}) => state !== "off").flatMap(({name, processes}) => processes.filter(({state}) => state !== "up")
     .map(process => `${programOf(orchestrator, process.name).subject} on ${name} is ${process.state}`));
   const partly = away.every(machine => machine.state === "up" && !machine.cutOff);
   const problem = partly && stopped || away.length > 0 && `${nodeList(away)} ${isAre(away.length)} ${word}`;

@@ -39,7 +39,7 @@ const serversOf = ({machines}) => machines.filter(({state}) => state === "up").f
 /** @param {State} state */
 function lossSymptom(state) {
   const restarted = serversOf(state).some(({pod, forbids, state}) => pod && (forbids || state === "down"));
-  return restarted ? "That is also why kubectl gets Forbidden or no connection: the API server keeps restarting, and cannot read its roles." : "";
+  return restarted ? "Without a quorum the API server keeps restarting, so kubectl gets Forbidden or no connection." : "";
 }
 
 // The tutorial creates "web".

@@ -157,7 +157,7 @@ record MemberReasons(KubeSoftware cluster) {
     } else if (leader.isEmpty()) {
       return Optional.empty();
     } else if (listed.filter(EtcdPeer::isStarted).isPresent()
-        && node.etcdPod().group().isEmpty()
+        && (node.etcdPod().group().isEmpty() || node.etcdExit().isPresent())
         && node.etcdPod().copiesOfCluster().findAny().isEmpty()) {
       return Optional.of(
           new Conclusion(
@@ -165,8 +165,12 @@ record MemberReasons(KubeSoftware cluster) {
                   .formatted(name),
               "a member cannot start again without its log, and kubeadm asks each member for its"
                   + " health",
-              "run etcdctl member remove %s on %s; then reset %s, and let it join"
-                  .formatted(listed.get().hexId(), leader.get(), name)));
+              "run etcdctl member remove %s on %s; then %slet %s join"
+                  .formatted(
+                      listed.get().hexId(),
+                      leader.get(),
+                      node.isReplaced() ? "" : "reset the machine, delete its node, and ",
+                      name)));
     } else if (node.etcd().isPresent()
         && !leader.get().equals(name)
         && !cluster.connected(leader.get(), name)) {
@@ -204,7 +208,10 @@ record MemberReasons(KubeSoftware cluster) {
                 "a watch continues after the last revision that it has seen, even if that is in the"
                     + " future",
                 "restart the API servers, and then the controllers, the schedulers and all"
-                    + " kubelets; or restore with --bump-revision and --mark-compacted"));
+                    + " kubelets; or restore with --bump-revision and --mark-compacted"
+                    + (cluster.hasStaticPods()
+                        ? ". To restart a static pod, stop its container with crictl stop"
+                        : "")));
   }
 
   private Optional<Conclusion> ofOtherClusters() {

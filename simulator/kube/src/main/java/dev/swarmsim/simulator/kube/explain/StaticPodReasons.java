@@ -66,14 +66,20 @@ record StaticPodReasons(KubeSoftware cluster) {
     Optional<KubeadmNode> own = running(machine);
     if (own.isEmpty()) {
       return Stream.empty();
+    } else if (own.get().isControlPlane() && cluster.node(machine).isReplaced()) {
+      return Stream.of(
+          new Conclusion(
+              machine + " is an empty machine, and no part of the cluster",
+              "its kubelet has no configuration until kubeadm join writes one",
+              "run there what kubeadm token create --print-join-command --certificate-key KEY"
+                  + " prints"));
     } else if (own.get().kubeletError().isPresent()) {
       return Stream.of(
           new Conclusion(
               "the kubelet on %s exits at each start".formatted(machine),
               own.get().kubeletError().get(),
               "repair that file; journalctl -u kubelet shows the error"));
-    } else if (cluster.node(machine).role() != KubeNode.Role.CONTROL_PLANE
-        || cluster.node(machine).isReplaced()) {
+    } else if (cluster.node(machine).role() != KubeNode.Role.CONTROL_PLANE) {
       return Stream.empty();
     } else if (cluster.node(machine).host().machine().process(KubeNode.KUBELET).isEmpty()) {
       return Stream.of(

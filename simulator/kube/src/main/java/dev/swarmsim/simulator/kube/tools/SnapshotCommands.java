@@ -144,8 +144,9 @@ final class SnapshotCommands {
     }
     if (bump == 0 && run.checksCredentials()) {
       run.note(
-          "once etcd runs on this directory, restart the control plane and the kubelets. Without"
-              + " --bump-revision and --mark-compacted, their lists stay outdated");
+          "without --bump-revision and --mark-compacted, lists stay outdated after a restore. Once"
+              + " etcd runs on this directory, restart the control plane with crictl stop $(crictl"
+              + " ps -q --name kube-), and then each kubelet");
     }
     run.warn(
         "restored snapshot\t"

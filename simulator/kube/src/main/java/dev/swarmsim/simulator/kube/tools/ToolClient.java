@@ -138,8 +138,12 @@ public record ToolClient(String name, KubeSoftware cluster)
     return unused.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "not used: %s. Certificates and tokens have no keys here, and each program has kubeadm's ports"
-                .formatted(String.join(", ", unused)));
+            "not used: "
+                + String.join(", ", unused)
+                + (checksCredentials
+                    ? ""
+                    : ". Certificates and tokens have no keys here, and each program has kubeadm's"
+                        + " ports"));
   }
 
   /** Returns the standard error of a line of etcdctl for each way in which etcd can reject it. */

@@ -133,6 +133,7 @@ class StaticPodsTest {
   @CsvSource({
     "'partition cp1 cp2,cp3,w1', cp1 is cut off from the quorum",
     "replace cp2, etcdctl member remove",
+    "ssh cp3 rm -rf /var/lib/etcd, etcdctl member remove",
     "etcdctl $TLS member update cp2 --peer-urls http://cp2:2380, can be reached at http://"
   })
   void explainNamesTheFaultOfOneMember(String accident, String cause) throws ScenarioException {
@@ -140,6 +141,27 @@ class StaticPodsTest {
     assertFalse(out("explain etcd").contains(cause));
 
     assertHas(cause, out(accident + "; sleep 130; explain etcd"));
+  }
+
+  @Test
+  void replacedControlPlaneIsNoNodeUntilItJoins() throws ScenarioException {
+    form(3);
+
+    assertFails(
+        "crash cp3; sleep 60; kubectl delete node cp3; replace cp3; sleep 60; kubectl get node cp3",
+        "NotFound");
+  }
+
+  @Test
+  void commandInTheNoteOfARestoreEndsTheOutdatedLists() throws ScenarioException {
+    String restart = "crictl stop $(crictl ps -q --name kube-)";
+    form(1);
+    out("kubectl create configmap lost; etcdctl $TLS snapshot save s; kubectl delete cm lost");
+    assertHas(restart, out("etcdutl snapshot restore s --data-dir /var/lib/new"));
+    out("sed -i 's#path: /var/lib/etcd$#path: /var/lib/new#' $M/etcd.yaml; sleep 120");
+    assertFalse(out("kubectl get configmaps").contains("lost"));
+
+    assertHas("lost", out(restart + "; sleep 60; kubectl get configmaps"));
   }
 
   @Test
