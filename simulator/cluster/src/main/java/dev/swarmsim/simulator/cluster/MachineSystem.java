@@ -25,6 +25,9 @@ public interface MachineSystem {
   /** Returns a sentence on what the output of a client's command lacks on this machine. */
   Optional<String> noteOnCommand(String client, List<String> arguments);
 
+  /** Returns what a client has not found, although a real machine has it, as a sentence. */
+  Optional<String> missedBy(String client, List<String> arguments, String errors);
+
   /** Returns its own programs, by their names. */
   Map<String, MachineProgram> programs();
 

@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param isSuperAdmin whether the user needs no role
  */
 record ServerChoice(String address, boolean isSuperAdmin, String namespace) {
-  private static final String DEFAULT_FILE = "/root/.kube/config";
   private static final String ADMIN = "kubernetes-admin";
   private static final String SUPER_ADMIN = "kubernetes-super-admin";
 
@@ -35,7 +34,10 @@ record ServerChoice(String address, boolean isSuperAdmin, String namespace) {
 
   private static Optional<ServerChoice> ofFile(KubectlLine line, CommandConsole console) {
     String named = line.text("kubeconfig", console.variables().getOrDefault("KUBECONFIG", ""));
-    String path = named.isEmpty() ? DEFAULT_FILE : named;
+    String path =
+        named.isEmpty()
+            ? console.variables().getOrDefault("HOME", "/root") + "/.kube/config"
+            : named;
     if (path.contains(":")) {
       throw new KubectlException(
           "swarmsim's built-in kubectl cannot merge the files of KUBECONFIG="
@@ -49,7 +51,7 @@ record ServerChoice(String address, boolean isSuperAdmin, String namespace) {
       text = console.peek(path);
     } catch (UncheckedIOException unreadable) {
       // Without static pods a machine has no such file, and the usual ones mean the built-in one.
-      if (path.equals(DEFAULT_FILE) || path.equals("/etc/kubernetes/admin.conf")) {
+      if (named.isEmpty() || path.equals("/etc/kubernetes/admin.conf")) {
         return Optional.empty();
       }
       throw new KubectlException(

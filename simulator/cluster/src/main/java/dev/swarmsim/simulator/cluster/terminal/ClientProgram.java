@@ -85,7 +85,13 @@ final class ClientProgram implements CommandConsole {
   /** Ends the line if the client lacks something, as the shell does for its own programs. */
   private CompletableFuture<Integer> end(CommandClient.Result result) {
     Optional<String> lacking =
-        ClientLimits.reachedBy(call.name(), call.arguments(), result, machine.system().isPresent());
+        ClientLimits.reachedBy(call.name(), call.arguments(), result, machine.system().isPresent())
+            .or(
+                () ->
+                    machine
+                        .system()
+                        .flatMap(
+                            own -> own.missedBy(call.name(), call.arguments(), result.stderr())));
     if (lacking.isEmpty()) {
       return CompletableFuture.completedFuture(result.exitCode());
     }

@@ -10,14 +10,16 @@ import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
 import dev.swarmsim.simulator.container.utility.Copy;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code ssh} and {@code scp} between the machines. Each has only root, and needs no key. */
+/** {@code ssh} and {@code scp} between the machines. They need no key, and every user is root. */
 final class RemotePrograms {
   private static final int SSH_FAILED = 255;
   private static final long CONNECT_TIMEOUT_NANOS = 10_000_000_000L;
@@ -36,14 +38,13 @@ final class RemotePrograms {
         call,
         options,
         words.getFirst(),
-        remote -> {
+        (remote, state) -> {
           if (command.isEmpty()) {
-            return logIn(call, remote, remote.logins().fresh());
+            return logIn(call, remote, state);
           }
           // Like the real ssh, it takes all input, even if the command reads none.
           String input = call.hasInput() && !options.has("n") ? call.input() : "";
           Script script = ShellLine.read(command);
-          ShellState state = remote.logins().fresh();
           return (call.hasInput()
                   ? call.spawn(remote, state, script, input)
                   : call.spawn(remote, state, script))
@@ -66,7 +67,7 @@ final class RemotePrograms {
       ProgramCall call,
       ToolOptions options,
       String destination,
-      Function<TerminalMachine, CompletableFuture<Integer>> work) {
+      BiFunction<TerminalMachine, ShellState, CompletableFuture<Integer>> work) {
     for (String option : options.all("o")) {
       ToolOptions.require(
           option.matches("(?i)(StrictHostKeyChecking|UserKnownHostsFile|BatchMode|LogLevel)[= ].*"),
@@ -107,10 +108,26 @@ final class RemotePrograms {
                     "ssh: connect to host %s port 22: Connection timed out\n".formatted(host));
                 return SSH_FAILED;
               });
-    } else if (!user.equals("root")) {
-      call.note("each machine has only the user root, so you are root and not " + user);
     }
-    return work.apply(remote);
+    return work.apply(remote, shellOf(user, remote, call));
+  }
+
+  /** Runbooks name the home directory of a user, so each user gets one. */
+  private static ShellState shellOf(String user, TerminalMachine remote, ProgramCall call) {
+    if (user.equals("root")) {
+      return remote.logins().fresh();
+    }
+    ToolOptions.require(user.matches("\\w[\\w.-]*"), "the user \"%s\"".formatted(user));
+    String home = "/home/" + user;
+    ShellState state =
+        remote.logins().fresh(Map.of("HOME", home, "LOGNAME", user, "USER", user), home);
+    FileTree files = call.filesOf(remote, state);
+    if (!files.exists(home)) {
+      files.makeDirectory(home);
+      call.note(
+          "%s is root on %s, with the home directory %s".formatted(user, remote.name(), home));
+    }
+    return state;
   }
 
   static CompletableFuture<Integer> scp(ProgramCall call) {
@@ -129,8 +146,8 @@ final class RemotePrograms {
         call,
         options,
         hosts.getFirst(),
-        remote -> {
-          FileTree far = call.filesOf(remote, remote.logins().fresh());
+        (remote, state) -> {
+          FileTree far = call.filesOf(remote, state);
           Function<String, FileTree> files =
               operand -> host(operand).isEmpty() ? call.files() : far;
           FileTree to = files.apply(operands.getLast());
@@ -161,8 +178,6 @@ final class RemotePrograms {
 
   private static String path(String operand) {
     Matcher remote = REMOTE_PATH.matcher(operand);
-    return remote.matches()
-        ? remote.group(2).replaceFirst("^(~(?=/|$)|$)", ShellLogins.HOME)
-        : operand;
+    return remote.matches() ? remote.group(2).replaceFirst("^(~(?=/|$)|$)", ".") : operand;
   }
 }

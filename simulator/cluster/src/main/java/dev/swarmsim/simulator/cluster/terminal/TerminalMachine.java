@@ -85,6 +85,11 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
   }
 
   @Override
+  public boolean startsDaemon(String program) {
+    return program.equals("etcd");
+  }
+
+  @Override
   public Set<String> programs() {
     var names = new TreeSet<>(Programs.names(cluster().orchestrator()));
     system().ifPresent(own -> names.addAll(own.programs().keySet()));

@@ -126,6 +126,8 @@ final class Interpreter {
                       .redirect(
                           redirected.redirections(), expansion, () -> run(redirected.command())));
       case ShellCommand.Pipe pipe -> shell.assuming().observed(() -> pipe(pipe));
+      case ShellCommand.Background(var job) when startsDaemon(job) ->
+          continuation.ifNext(run(job), () -> shell.ended(0));
       case ShellCommand.Background(var job) ->
           continuation.then(
               job instanceof ShellCommand.Simple simple && !shell.isOnMachine()
@@ -148,6 +150,17 @@ final class Interpreter {
               ? shell.scope().subshell(() -> run(group.script()))
               : run(group.script());
     };
+  }
+
+  private boolean startsDaemon(ShellCommand job) {
+    if (job instanceof ShellCommand.Redirected redirected) {
+      return startsDaemon(redirected.command());
+    }
+    return job instanceof ShellCommand.Simple simple
+        && !simple.words().isEmpty()
+        && simple.words().getFirst().parts().size() == 1
+        && simple.words().getFirst().parts().getFirst() instanceof Word.Literal name
+        && shell.line().filter(line -> line.machine().startsDaemon(name.text())).isPresent();
   }
 
   private ControlFlow pipe(ShellCommand.Pipe pipe) {

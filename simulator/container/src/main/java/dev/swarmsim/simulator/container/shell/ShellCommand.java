@@ -19,7 +19,9 @@ sealed interface ShellCommand {
   /** {@code WRITER | READER}. The reader starts when the writer has finished. */
   record Pipe(ShellCommand writer, ShellCommand reader) implements ShellCommand {}
 
-  /** {@code COMMAND &}. Only {@code sleep} can run in the background. */
+  /**
+   * {@code COMMAND &}. Only {@code sleep} and the daemons of a machine can run in the background.
+   */
   record Background(ShellCommand command) implements ShellCommand {}
 
   /** {@code NAME=VALUE}. */

@@ -23,6 +23,13 @@ public interface ShellMachine {
   /** Returns the program for the words of a command; empty if it has none. */
   Optional<MachineProgram> program(List<String> words);
 
+  /**
+   * Returns whether a program leaves a daemon running and ends, so that it may end in {@code &}.
+   */
+  default boolean startsDaemon(String program) {
+    return false;
+  }
+
   /** Returns the names of its programs. */
   Set<String> programs();
 

@@ -33,7 +33,8 @@ final class Listing {
             call, paths, path -> FileUtilities.requireFound(files.exists(path), "access", path));
     if (options.has("l")) {
       call.note(
-          "files have no mode, owner or time here, so -l shows usual values and the present time");
+          "files have no mode, owner or time here, and none is a link, so -l shows usual values and"
+              + " the present time");
     }
     var sections = new ArrayList<String>();
     List<String> plain =

@@ -62,7 +62,8 @@ record MemberReasons(KubeSoftware cluster) {
         .forEach(
             name ->
                 lines.add(
-                    "etcd on %s is a separate cluster, which no API server uses".formatted(name)));
+                    "etcd on %s belongs to a separate cluster, which no API server uses"
+                        .formatted(name)));
     cluster.events().abandoned().ifPresent(writes -> lines.add(writes.describe()));
     return lines.stream();
   }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Checks the certificates with which etcdctl connects. */
 record ClientCertificates(ToolRun run) {
   static final String ADVICE =
-      "etcd accepts only a client with --cacert %1$sca.crt --cert %1$sserver.crt --key %1$sserver.key"
+      "etcd needs certificates, such as --cacert %1$sca.crt --cert %1$sserver.crt --key %1$sserver.key"
           .formatted(Credentials.DIRECTORY + "etcd/");
 
   /** Returns the error of each attempt to connect; empty if etcd accepts the client. */

@@ -35,6 +35,10 @@ public record KubeadmSystem(KubeSoftware cluster, String machine) implements Mac
       Pattern.compile(
           "(?:^|[/=])(kubeadm-config|kubelet-config|kube-proxy|coredns|kube-dns|kubeadm:[a-z-]+)$");
 
+  private static final Pattern NOT_FOUND = Pattern.compile("\\(NotFound\\)|No resources found");
+  private static final Pattern MISSING_CONTAINER =
+      Pattern.compile("(?i)no such (?:container|object): (\\S+)");
+
   private KubeNode node() {
     return cluster.node(machine);
   }
@@ -116,6 +120,20 @@ public record KubeadmSystem(KubeSoftware cluster, String machine) implements Mac
             && String.join(" ", arguments).matches("(ps|container (ls|ps|list))( .*)?");
     return Optional.of("docker does not list the control plane; use crictl ps")
         .filter(any -> lists && node().role() == KubeNode.Role.CONTROL_PLANE);
+  }
+
+  @Override
+  public Optional<String> missedBy(String client, List<String> arguments, String errors) {
+    if (client.equals("kubectl")) {
+      return noteOnCommand(client, arguments).filter(any -> NOT_FOUND.matcher(errors).find());
+    }
+    return MISSING_CONTAINER
+        .matcher(errors)
+        .results()
+        .flatMap(
+            id -> own().containers().all().stream().filter(one -> one.id().startsWith(id.group(1))))
+        .findFirst()
+        .map(one -> "docker does not see the container of %s; use crictl".formatted(one.name()));
   }
 
   @Override

@@ -25,6 +25,9 @@ final class ManifestCommand {
           "swarmsim does not start etcd by hand on a control plane, where it is a static pod; edit "
               + PlaneProgram.ETCD.manifest());
     }
+    if (run.checksCredentials()) {
+      requireTls(line);
+    }
     EtcdPod pod = run.node().etcdPod();
     EtcdFlags flags = pod.flags().orElseGet(pod::defaultFlags);
     for (Map.Entry<String, String> given : line.flags().entrySet()) {
@@ -64,5 +67,19 @@ final class ManifestCommand {
       run.note("each start forces a new cluster, until you set --force-new-cluster=false");
     }
     return ToolRun.done();
+  }
+
+  /** Real members without TLS reach each other, and simulated ones would not. */
+  private static void requireTls(ToolLine line) {
+    line.flags()
+        .forEach(
+            (flag, value) -> {
+              if (flag.matches("initial-cluster|.*-(peer|client)-urls")
+                  && value.contains("http://")) {
+                throw new ToolException(
+                    "swarmsim does not simulate etcd without TLS; write https:// in --%s, and in the URLs of a restore or a new member"
+                        .formatted(flag));
+              }
+            });
   }
 }

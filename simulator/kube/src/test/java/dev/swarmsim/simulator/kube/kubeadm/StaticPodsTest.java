@@ -271,6 +271,72 @@ class StaticPodsTest {
     assertFails("kubectl get configmap after", "NotFound");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "kubectl -n kube-system rollout restart deployment coredns, creates coredns",
+    "kubectl -n kube-system get configmap kubeadm-config, creates kubeadm-config",
+    "kubectl -n kube-system get pods -l k8s-app=kube-dns, creates kube-dns",
+    "docker logs $(crictl ps -q --name kube-apiserver), use crictl",
+    "docker inspect $(crictl ps -q --name etcd | cut -c1-13), use crictl",
+    "ssh n1 etcd --name m1 --listen-peer-urls http://n1:2380, write https://"
+  })
+  void lineEndsAtWhatOnlyARealClusterHas(String command, String advice) throws ScenarioException {
+    form(1);
+
+    Result result = run(command + " 2>/dev/null || true");
+
+    assertEquals(125, result.exitCode(), result.output());
+    assertHas(advice, result.output());
+  }
+
+  @Test
+  void objectThatARealClusterLacksTooIsAnOrdinaryError() throws ScenarioException {
+    form(1);
+
+    assertEquals(1, run("kubectl -n kube-system get configmap mine").exitCode());
+    assertEquals(1, run("docker logs mine").exitCode());
+  }
+
+  @Test
+  void userOfSshHasAHomeDirectory() throws ScenarioException {
+    form(1);
+    out("echo sent > f; scp f ubuntu@n1:; scp f ubuntu@n1:~/g");
+
+    assertEquals("sent\nsent\n", out("ssh n1 cat /home/ubuntu/f /home/ubuntu/g"));
+    assertEquals("sent\nsent\n", out("ssh ubuntu@n1 'cat f ~/g'"));
+    assertFails("ssh n1 cat f", "No such file");
+    assertFails("ssh ../etc@n1 pwd", "the user");
+  }
+
+  @Test
+  void kubectlReadsTheKubeconfigInTheHomeOfTheUser() throws ScenarioException {
+    form(1);
+    out(
+        "ssh ubuntu@cp1 'kubectl get nodes; mkdir .kube; sed s/6443/6444/"
+            + " /etc/kubernetes/admin.conf > .kube/config'");
+
+    assertFails("ssh ubuntu@cp1 kubectl get nodes", "6444");
+    assertHas("cp1", out("kubectl get nodes"));
+  }
+
+  @Test
+  void etcdStartsInTheBackgroundOnARestoredDirectory() throws ScenarioException {
+    form(1);
+    out(
+        """
+        etcdctl $TLS snapshot save s.db; scp s.db n1:
+        ssh n1 <<'END'
+        url=https://$(hostname -i):2380
+        etcdutl snapshot restore s.db --name m1 --initial-cluster m1=$url --initial-advertise-peer-urls $url
+        etcd --name m1 --listen-peer-urls $url > etcd.log 2>&1 &
+        END
+        sleep 30
+        """);
+
+    assertHas(", started, m1, ", out("etcdctl $TLS --endpoints https://n1:2379 member list"));
+    assertFails("crictl ps &", "in the background");
+  }
+
   @Test
   void joinNeedsALiveTokenAndTheKey() throws ScenarioException {
     form(1);
