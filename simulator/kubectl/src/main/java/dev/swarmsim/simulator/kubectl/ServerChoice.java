@@ -14,6 +14,9 @@ import java.util.Optional;
 record ServerChoice(String address, boolean isSuperAdmin, String namespace) {
   private static final String ADMIN = "kubernetes-admin";
   private static final String SUPER_ADMIN = "kubernetes-super-admin";
+  private static final String ADMIN_FILE = "/etc/kubernetes/admin.conf";
+  private static final String ROOT_FILE = "/root/.kube/config";
+  private static final String DEFAULT_SERVER = "localhost:8080";
 
   /** Returns the choice of a line; empty if the {@link UserConfig} decides. */
   static Optional<ServerChoice> of(KubectlLine line, Optional<CommandConsole> console) {
@@ -51,7 +54,7 @@ record ServerChoice(String address, boolean isSuperAdmin, String namespace) {
       text = console.peek(path);
     } catch (UncheckedIOException unreadable) {
       // Without static pods a machine has no such file, and the usual ones mean the built-in one.
-      if (named.isEmpty() || path.equals("/etc/kubernetes/admin.conf")) {
+      if (named.isEmpty() || path.equals(ADMIN_FILE)) {
         return Optional.empty();
       }
       throw new KubectlException(
@@ -61,12 +64,23 @@ record ServerChoice(String address, boolean isSuperAdmin, String namespace) {
     }
     if (text.isPresent()) {
       return Optional.of(read(path, text.get()));
+    } else if (path.equals(ROOT_FILE) && hasAdminFile(console)) {
+      // Such a machine began with this file, so the user has removed it.
+      return Optional.of(new ServerChoice(DEFAULT_SERVER, false, ""));
     } else if (path.endsWith("/.kube/config")) {
       return Optional.empty();
     }
     throw line.has("kubeconfig")
         ? new KubectlException("stat " + path + ": no such file or directory")
-        : ApiConnection.refused("localhost:8080");
+        : ApiConnection.refused(DEFAULT_SERVER);
+  }
+
+  private static boolean hasAdminFile(CommandConsole console) {
+    try {
+      return console.peek(ADMIN_FILE).isPresent();
+    } catch (UncheckedIOException withoutStaticPods) {
+      return false;
+    }
   }
 
   private static ServerChoice read(String path, String text) {

@@ -53,9 +53,15 @@ public record KubeadmFiles(Infrastructure infrastructure, String machine, HostFi
         .apply(new FileChange(infrastructure.nowNanos(), FileChange.Kind.WRITE, path, content));
   }
 
+  /** Writes a file with its directory, which would otherwise vanish with its last file. */
+  private void install(String path, String content) {
+    write(path.substring(0, path.lastIndexOf('/') + 1), "");
+    write(path, content);
+  }
+
   private void add(String path, String content) {
     if (read(path).isEmpty()) {
-      write(path, content);
+      install(path, content);
     }
   }
 
@@ -95,7 +101,7 @@ public record KubeadmFiles(Infrastructure infrastructure, String machine, HostFi
     List.of("sa.key", "sa.pub")
         .forEach(name -> add(Credentials.DIRECTORY + name, Credentials.content(name)));
     add(DIRECTORY + "/admin.conf", kubeconfig("kubernetes-admin", address()));
-    write("/root/.kube/config", kubeconfig("kubernetes-admin", address()));
+    install("/root/.kube/config", kubeconfig("kubernetes-admin", address()));
     if (first) {
       add(DIRECTORY + "/super-admin.conf", kubeconfig("kubernetes-super-admin", address()));
     }

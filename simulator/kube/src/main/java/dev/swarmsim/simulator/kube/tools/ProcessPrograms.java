@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 
 /** {@code journalctl}, {@code ps} and {@code pgrep}, for the kubelet and the control plane. */
 record ProcessPrograms(ProgramCall call, KubeNode node) {
-  private static final Pattern AGO = Pattern.compile("-?([0-9]{1,5}) ?(s|m|h)[a-z]*(?: ago)?");
+  /** A span in systemd's spellings of seconds, minutes and hours. */
+  private static final Pattern AGO =
+      Pattern.compile("-?([0-9]{1,5}) ?(s|sec|seconds?|m|min|minutes?|h|hr|hours?)(?: ago)?");
+
   private static final int KUBELET_PID = 700;
   private static final int FOLLOWED_LINES = 10;
 
@@ -77,11 +80,13 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
 
   private long dateOf(String since) {
     Matcher ago = AGO.matcher(since);
-    ToolOptions.require(ago.matches(), "a time that is not like \"5 min ago\"");
+    ToolOptions.require(
+        ago.matches() && since.startsWith("-") != since.endsWith(" ago"),
+        "a time that is not like \"5 min ago\"");
     long unitNanos =
-        ago.group(2).equals("s")
+        ago.group(2).startsWith("s")
             ? Times.SECOND
-            : Times.MINUTE * (ago.group(2).equals("m") ? 1 : 60);
+            : Times.MINUTE * (ago.group(2).startsWith("m") ? 1 : 60);
     return own().journal().dateNanos() - Long.parseLong(ago.group(1)) * unitNanos;
   }
 

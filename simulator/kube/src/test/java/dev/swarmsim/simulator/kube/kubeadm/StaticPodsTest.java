@@ -144,6 +144,34 @@ class StaticPodsTest {
   }
 
   @Test
+  void journalTakesOnlyTheSpansThatItKnows() throws ScenarioException {
+    form(1);
+    out("sleep 300");
+
+    assertHas("Started kubelet", out("journalctl -u kubelet --since '10 minutes ago'"));
+    assertHas("Started kubelet", out("journalctl -u kubelet --since=-1h"));
+    assertHas("No entries", out("journalctl -u kubelet --since '10 seconds ago'"));
+    assertFails("journalctl -u kubelet --since '2 months ago'", "5 min ago");
+    assertFails("journalctl -u kubelet --since '2 hours'", "5 min ago");
+  }
+
+  @Test
+  void directoryOfKubeadmOutlivesItsFiles() throws ScenarioException {
+    form(1);
+
+    assertHas("ca.crt", out("mkdir /root/kept; mv $P/* /root/kept; mv /root/kept/* $P; ls $P"));
+  }
+
+  @Test
+  void kubectlNeedsTheKubeconfigOfRoot() throws ScenarioException {
+    form(1);
+
+    assertFails("rm ~/.kube/config; kubectl get nodes", "localhost:8080 was refused");
+    assertHas("Ready", out("kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes"));
+    assertHas("Ready", out("cp /etc/kubernetes/admin.conf ~/.kube/config; kubectl get nodes"));
+  }
+
+  @Test
   void replacedControlPlaneIsNoNodeUntilItJoins() throws ScenarioException {
     form(3);
 
