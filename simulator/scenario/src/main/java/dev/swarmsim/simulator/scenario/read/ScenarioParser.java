@@ -75,7 +75,7 @@ public final class ScenarioParser {
           "limits",
           EmbeddedSwarm.KEY);
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,62}");
-  private static final Pattern SEED = Pattern.compile("0x[0-9a-fA-F]{1,16}|-?[0-9]{1,18}");
+  private static final Pattern SEED = Pattern.compile("0x[0-9a-fA-F]{1,16}|-?[0-9]+");
 
   private final Dialects dialects;
   private final boolean choicesMade;
@@ -284,7 +284,7 @@ public final class ScenarioParser {
     ScenarioSpec scenario =
         ScenarioSpec.on(plan, name)
             .about(Scalars.or(top, "about", "", n -> scalars.text(n, "about")).strip())
-            .seed(Scalars.or(top, "seed", ScenarioSpec.DEFAULT_SEED, n -> seed(n, scalars)))
+            .seed(Scalars.or(top, "seed", ScenarioSpec.DEFAULT_SEED, n -> seed(n, problems)))
             .servedNanos(top.get("served").flatMap(n -> served(n, problems)))
             .campaignSeeds(top.get("seeds").flatMap(n -> seeds(n, problems)))
             .settings(settings.settings(top.get("settings"), cluster.rule(), plan.orchestrator()))
@@ -365,14 +365,21 @@ public final class ScenarioParser {
     return NodeGroup.of(count);
   }
 
-  private static Optional<Long> seed(Node node, Scalars scalars) {
-    return scalars
-        .text(node, "seed", SEED, "a whole number, or 0x and hexadecimal digits")
-        .map(
-            text ->
-                text.startsWith("0x")
-                    ? Long.parseUnsignedLong(text.substring(2), 16)
-                    : Long.parseLong(text));
+  private static Optional<Long> seed(Node node, Problems problems) {
+    Optional<String> given =
+        new Scalars(problems)
+            .text(node, "seed", SEED, "a whole number, or 0x and up to 16 hexadecimal digits");
+    try {
+      return given.map(
+          text ->
+              text.startsWith("0x")
+                  ? Long.parseUnsignedLong(text.substring(2), 16)
+                  : text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text));
+    } catch (NumberFormatException tooLarge) {
+      problems.add(
+          node, "seed must fit into 64 bits: from -9223372036854775808 to 18446744073709551615");
+      return Optional.empty();
+    }
   }
 
   /** Reads {@code ends:}, or returns the default end. */

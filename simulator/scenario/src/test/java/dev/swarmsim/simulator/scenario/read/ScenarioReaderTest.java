@@ -6,6 +6,7 @@ import static dev.swarmsim.simulator.scenario.ScenarioTexts.withSteps;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.scenario.Action;
@@ -110,6 +111,17 @@ final class ScenarioReaderTest {
   void seedCanBeGivenAsItIsPrinted() throws ScenarioException {
     assertEquals(-1L, read(withLines("seed: 0xffffffffffffffff")).seed());
     assertEquals(7L, read(withLines("seed: 7")).seed());
+  }
+
+  @Test
+  void seedIsAnyNumberOf64Bits() throws ScenarioException {
+    assertEquals(Long.MAX_VALUE, read(withLines("seed: 9223372036854775807")).seed());
+    assertEquals(Long.MIN_VALUE, read(withLines("seed: -9223372036854775808")).seed());
+    assertEquals(-1L, read(withLines("seed: 18446744073709551615")).seed());
+
+    var refused =
+        assertThrows(ScenarioException.class, () -> read(withLines("seed: 18446744073709551616")));
+    assertTrue(refused.getMessage().contains("must fit into 64 bits"), refused.getMessage());
   }
 
   @Test
