@@ -204,7 +204,7 @@ public final class SimulatedKubernetes {
   /**
    * Explains the state of a subject.
    *
-   * @param subject {@code elections}, a deployment, a pod or a node
+   * @param subject {@code elections}, {@code quorum}, a deployment, a pod or a node
    */
   public List<String> explain(String subject) {
     return stage.explainer().of(subject);

@@ -260,7 +260,7 @@ public final class SimulatedSwarm {
   /**
    * Explains the history of a subject.
    *
-   * @param subject {@code elections}, a service, or a task such as {@code web.3}
+   * @param subject {@code elections}, {@code quorum}, a service, or a task such as {@code web.3}
    */
   public List<String> explain(String subject) {
     return stage.explainer().of(subject);

@@ -51,9 +51,9 @@ public final class ExplainCommand extends CliCommand {
       arity = "0..*",
       paramLabel = "SUBJECT",
       description =
-          "elections, nodes, a service (web), a task (web.3) or a task ID. On Kubernetes:"
-              + " elections, a workload, a pod, a node or kubectl; prod/web names a namespace too."
-              + " Without a subject, the checks that failed.")
+          "quorum, elections, nodes, a service (web), a task (web.3) or a task ID. On Kubernetes:"
+              + " quorum, elections, a workload, a pod, a node or kubectl; prod/web names a"
+              + " namespace too. Without a subject, the checks that failed.")
   private List<String> subjects = new ArrayList<>();
 
   @Option(

@@ -42,7 +42,7 @@ public final class LiveCommand extends CliCommand {
       paramLabel = "VALUE",
       description =
           "For step: a duration, such as 500ms. For speed: virtual seconds per real second. For"
-              + " explain: a service, a task, a workload, a pod or elections.")
+              + " explain: a service, a task, a workload, a pod, quorum or elections.")
   private Optional<String> value = Optional.empty();
 
   @Mixin private final ControlPortClient control;

@@ -2,10 +2,10 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.QuorumTracker;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.WorkloadStatus.Line;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
-import dev.swarmsim.simulator.cluster.quorum.QuorumTracker;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;

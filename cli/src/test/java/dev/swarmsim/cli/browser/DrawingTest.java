@@ -62,7 +62,7 @@ class DrawingTest {
 
       page.post("/step", "{kill: cp1, process: api-server}");
       page.pass(1, 2);
-      page.browser.awaitText(".stage-sentence", "no API server runs");
+      page.browser.awaitText(".stage-sentence", "no working API server");
       page.browser.awaitText(".operator .actor-state", "can change nothing");
     }
   }

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.cluster.metrics.MemberMetrics;
 import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.Writability;
+import dev.swarmsim.simulator.explain.QuorumRepair;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
@@ -88,6 +89,11 @@ public interface SimCluster {
   /** Returns the causes that {@code explain} shows besides elections. */
   default Reasons reasons() {
     return Reasons.NONE;
+  }
+
+  /** Returns the commands that {@code explain quorum} offers besides a restart. */
+  default QuorumRepair repair() {
+    return QuorumRepair.NONE;
   }
 
   /** Returns what it adds to the reasons of failed conditions. */

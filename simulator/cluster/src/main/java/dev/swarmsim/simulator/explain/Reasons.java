@@ -4,11 +4,12 @@ import java.util.Optional;
 
 /** What an orchestrator knows about the causes of its state. */
 public interface Reasons {
-  /** For software that has nothing to explain but its elections. */
+  /** For software that has nothing to explain but its elections and its quorum. */
   Reasons NONE =
       (subject, text) -> {
         throw new NoSuchSubjectException(
-            "unknown subject \"%s\"; this cluster explains only elections".formatted(subject));
+            "unknown subject \"%s\"; this cluster explains only elections and quorum"
+                .formatted(subject));
       };
 
   /**

@@ -26,6 +26,7 @@ import java.util.function.BiFunction;
 @Deprecated
 public final class ExplainRecorder implements SwarmObserver {
   private SwarmReasons swarm = new SwarmReasons();
+  private Optional<Explainer> shown = Optional.empty();
   private Reasons reasons = swarm;
   private ElectionRecorder elections =
       new ElectionRecorder((candidate, voter) -> swarm.obstacle(candidate, voter));
@@ -54,6 +55,7 @@ public final class ExplainRecorder implements SwarmObserver {
   }
 
   private void show(SimCluster cluster, Explainer explainer) {
+    shown = Optional.of(explainer);
     elections = explainer.elections();
     reasons = cluster.reasons();
     if (reasons instanceof SwarmReasons ofSwarm) {
@@ -62,7 +64,9 @@ public final class ExplainRecorder implements SwarmObserver {
   }
 
   void explain(String subject, ExplanationText text) {
-    if (subject.equals(ElectionRecorder.SUBJECT)) {
+    if (shown.isPresent()) {
+      shown.get().explain(subject, text);
+    } else if (subject.equals(ElectionRecorder.SUBJECT)) {
       elections.explain(text);
     } else {
       reasons.explain(subject, text);
@@ -71,6 +75,7 @@ public final class ExplainRecorder implements SwarmObserver {
 
   /** Makes the subjects those of a Kubernetes cluster. */
   public void follow(KubeSoftware cluster) {
+    shown = Optional.empty();
     reasons = new KubeReasons(cluster);
   }
 

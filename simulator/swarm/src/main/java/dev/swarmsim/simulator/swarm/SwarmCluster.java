@@ -25,6 +25,7 @@ import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.explain.QuorumRepair;
 import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.host.RunningTasks;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
@@ -42,6 +43,7 @@ import dev.swarmsim.simulator.swarm.clients.SwarmClients;
 import dev.swarmsim.simulator.swarm.diagram.SwarmDrawing;
 import dev.swarmsim.simulator.swarm.explain.SwarmDiagnosis;
 import dev.swarmsim.simulator.swarm.explain.SwarmReasons;
+import dev.swarmsim.simulator.swarm.explain.SwarmRepair;
 import dev.swarmsim.simulator.world.Obstacles;
 import dev.swarmsim.simulator.world.QuietTime;
 import dev.swarmsim.simulator.world.SimWorld;
@@ -230,6 +232,11 @@ public final class SwarmCluster implements SimCluster {
   @Override
   public SwarmReasons reasons() {
     return reasons;
+  }
+
+  @Override
+  public QuorumRepair repair() {
+    return new SwarmRepair(facts, infrastructure());
   }
 
   @Override

@@ -33,7 +33,7 @@ public record FactReason(Kind kind, List<String> names, String quote) {
     LINKS_SLOW("the links between the managers are too slow for a write to commit in time"),
     NO_LEADER("no leader is elected yet"),
     NO_SPACE("etcd has reached its quota, and rejects every write (NOSPACE)"),
-    NO_API_SERVER("no API server runs that a client reaches and that can use etcd"),
+    NO_API_SERVER("clients reach no working API server"),
     COMMITS("the leader %s reaches a quorum"),
 
     // How the latest leader lost its leadership.

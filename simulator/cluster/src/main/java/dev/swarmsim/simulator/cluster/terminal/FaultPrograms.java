@@ -73,7 +73,7 @@ final class FaultPrograms {
 
   static int explain(ProgramCall call) {
     if (call.arguments().isEmpty()) {
-      return call.fail("say what to explain, as in: explain elections");
+      return call.fail("say what to explain, as in: explain quorum");
     }
     try {
       Explainer explainer = TerminalMachine.of(call).terminal().context().explainer();

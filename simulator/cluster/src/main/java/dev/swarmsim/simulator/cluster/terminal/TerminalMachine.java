@@ -97,6 +97,17 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
   }
 
   @Override
+  public String help() {
+    return """
+    Faults are commands too: crash %1$s, restart %1$s, pause %1$s, resume %1$s,
+      isolate %1$s, heal, and more in the list above.
+    explain quorum says whether the cluster can be changed, and how to repair it.
+    explain elections and explain NAME say why something has happened.
+    """
+        .formatted(cluster().infrastructure().names().getFirst());
+  }
+
+  @Override
   public Optional<String> advice(List<String> words) {
     String first = words.getFirst();
     String client = cluster().orchestrator().client();

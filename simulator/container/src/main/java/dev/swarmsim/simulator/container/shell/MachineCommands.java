@@ -215,7 +215,7 @@ final class MachineCommands {
       shell.print(column > 78 ? "\n  " + name : " " + name);
       column = column > 78 ? name.length() + 2 : column;
     }
-    shell.print("\n");
+    shell.print("\n" + line.machine().help());
     return shell.ended(0);
   }
 

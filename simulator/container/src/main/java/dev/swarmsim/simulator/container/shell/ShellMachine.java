@@ -33,6 +33,11 @@ public interface ShellMachine {
   /** Returns the names of its programs. */
   Set<String> programs();
 
+  /** Returns what {@code help} adds to the list of commands: whole lines, or nothing. */
+  default String help() {
+    return "";
+  }
+
   /** Returns advice for a command that it lacks. */
   Optional<String> advice(List<String> words);
 

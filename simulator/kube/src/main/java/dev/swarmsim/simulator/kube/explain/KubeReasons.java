@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.security.PodSecurity;
 import dev.swarmsim.kubernetes.table.PodSummary;
+import dev.swarmsim.simulator.cluster.Explainer;
 import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
@@ -207,7 +208,10 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
                         .formatted(
                             subject,
                             subjects
-                                .nearest(subject, PLANE)
+                                .nearest(
+                                    subject,
+                                    Stream.concat(PLANE.stream(), Stream.of(Explainer.QUORUM))
+                                        .toList())
                                 .map(word -> "; did you mean \"" + word + "\"? Name")
                                 .orElse("; name"))));
   }

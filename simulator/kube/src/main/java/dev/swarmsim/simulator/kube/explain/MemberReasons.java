@@ -20,7 +20,7 @@ record MemberReasons(KubeSoftware cluster) {
     return cluster.etcd().shown().table().members();
   }
 
-  private String name(EtcdPeer member) {
+  String name(EtcdPeer member) {
     return cluster.etcd().urls().peerMachine(member.peerUrl()).orElse(member.peerUrl());
   }
 
@@ -187,19 +187,7 @@ record MemberReasons(KubeSoftware cluster) {
 
   /** Returns the effect of the caches that have not noticed a restore. */
   Optional<Conclusion> ofStaleCaches() {
-    var stale = new ArrayList<String>();
-    for (String name : cluster.controlPlanes()) {
-      cluster
-          .node(name)
-          .apiServer()
-          .ifPresent(
-              server -> {
-                if (server.isStale()) {
-                  stale.add("API server on " + name);
-                }
-                server.misledClients().forEach(client -> stale.add(MessagePort.programAt(client)));
-              });
-    }
+    List<String> stale = StaleCache.all(cluster).stream().map(StaleCache::name).toList();
     return stale.isEmpty()
         ? Optional.empty()
         : Optional.of(

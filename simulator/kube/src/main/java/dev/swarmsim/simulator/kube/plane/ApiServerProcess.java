@@ -75,7 +75,9 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
   private StoreHistory watchedHistory;
 
   /** For each client, the last watch that it has continued from another history. */
-  private final Map<String, Long> misled = new TreeMap<>();
+  private final Map<String, MisledWatch> misled = new TreeMap<>();
+
+  private record MisledWatch(long id, long revision) {}
 
   private boolean subscribed;
   private boolean exited;
@@ -177,8 +179,18 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
   /** Returns the addresses of the components whose caches have writes that etcd has given up. */
   public List<String> misledClients() {
     return misled.keySet().stream()
-        .filter(client -> watches.get(client).containsKey(misled.get(client)))
+        .filter(client -> watches.get(client).containsKey(misled.get(client).id()))
         .toList();
+  }
+
+  /** Returns the last revision that one of the {@link #misledClients} has seen. */
+  public long revisionSeenBy(String client) {
+    return misled.get(client).revision();
+  }
+
+  /** Returns the revision of its lists and watches. */
+  public long watchedRevision() {
+    return server.watchCache().revision();
   }
 
   private static Optional<Predicate<String>> pattern(String expression) {
@@ -467,7 +479,7 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
     long known = watch.after().revision();
     if (!watchedHistory.includes(watch.after()) && cache.canResume(filter.kind(), known)) {
       port.send(client, new KubeMessage.Waiting(id));
-      misled.put(client, id);
+      misled.put(client, new MisledWatch(id, known));
       if (events.isFirstWarning(client, history)) {
         infrastructure.addFinding(
             "the %s has not noticed %s: it acts on what was given up, and misses all changes up to revision %d; restart it"

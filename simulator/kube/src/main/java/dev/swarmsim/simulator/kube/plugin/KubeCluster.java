@@ -22,6 +22,7 @@ import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.metrics.MemberMetrics;
 import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.explain.QuorumRepair;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
@@ -30,6 +31,7 @@ import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.check.KubeRule;
 import dev.swarmsim.simulator.kube.diagram.KubeDrawing;
 import dev.swarmsim.simulator.kube.diagram.PlaneDrawing;
+import dev.swarmsim.simulator.kube.explain.EtcdRepair;
 import dev.swarmsim.simulator.kube.explain.KubeReasons;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
@@ -228,6 +230,11 @@ public final class KubeCluster implements SimCluster {
   @Override
   public Reasons reasons() {
     return new KubeReasons(software);
+  }
+
+  @Override
+  public QuorumRepair repair() {
+    return new EtcdRepair(software);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.placement.Placed;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
+import dev.swarmsim.simulator.cluster.Explainer;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.explain.Conclusion;
@@ -174,7 +175,7 @@ public final class SwarmReasons implements Reasons, SwarmObserver {
   }
 
   private Optional<String> nearest(String subject) {
-    var known = new ArrayList<>(List.of(ElectionRecorder.SUBJECT, NODES));
+    var known = new ArrayList<>(List.of(ElectionRecorder.SUBJECT, Explainer.QUORUM, NODES));
     known.addAll(services());
     tasks().stream().map(TaskHistory::name).distinct().forEach(known::add);
     return Suggestions.nearest(subject, known);

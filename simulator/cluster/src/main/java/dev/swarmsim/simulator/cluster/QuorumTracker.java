@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.cluster.quorum;
+package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Effect;
@@ -6,7 +6,7 @@ import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.text.NaturalOrder;
