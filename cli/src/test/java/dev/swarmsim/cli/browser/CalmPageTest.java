@@ -56,7 +56,7 @@ class CalmPageTest {
       browser.clickText("Crash m");
       browser.awaitText("#invitation", "The quorum is gone");
       browser.clickText("Ask for more replicas");
-      browser.awaitText("#invitation", "Go back in time");
+      browser.awaitText("#invitation", "Explain the quorum");
 
       assertEquals(cards, browser.eval(CARDS));
       assertEquals(
@@ -66,6 +66,13 @@ class CalmPageTest {
           true,
           browser.eval("innerWidth < 900 || document.documentElement.scrollHeight <= innerHeight"));
       assertEquals(List.of(), browser.accessibilityFindings());
+      browser.clickText("Explain the quorum");
+      browser.awaitText("#invitation", "Bring the quorum back");
+      browser.clickText("Restart m");
+      page.passUntil(
+          "document.getElementById('invitation').innerText.includes('one more failure')");
+      browser.clickText("Restart m");
+      page.passUntil("document.getElementById('invitation').innerText.includes('Go back in time')");
       browser.clickText("Go back in time");
       browser.awaitText(".time-note", "in the past");
       assertEquals(List.of(), browser.problems());

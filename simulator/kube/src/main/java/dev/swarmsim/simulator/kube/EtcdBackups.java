@@ -38,6 +38,7 @@ record EtcdBackups(KubeSoftware cluster) {
                               + " has no data of etcd; only control planes store the cluster's"
                               + " state"));
       cluster.etcd().snapshots().save(name, copy);
+      cluster.events().publish(listener -> listener.saved(name, copy::revision));
       report(injection, "the data of etcd on %s is saved as \"%s\"".formatted(machine, name), copy);
     } catch (EtcdException failed) {
       injection.miss(machine, failed.getMessage());

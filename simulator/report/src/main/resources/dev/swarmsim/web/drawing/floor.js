@@ -195,7 +195,7 @@ export class Floor {
     const visitors = this.#visitors.element, {bubble} = this.#operator;
     const start = visitors.hidden || this.element.matches(".no-visitors") ? null : box(visitors.firstElementChild), command = bubble.hidden ? null : box(bubble);
     this.#visitors.connect(frame, cards, {y: rail.y, start, em});
-    this.#links.draw([...cards.values()].filter(([machine]) => machine.manager).sort(([, a], [, b]) => a.x - b.x), arcs.bottom - arcs.top);
+    this.#links.draw([...cards.values()].filter(([machine]) => machine.manager && !machine.removed).sort(([, a], [, b]) => a.x - b.x), arcs.bottom - arcs.top);
     this.#operator.connect(command, name => cards.get(name)?.[1], em, !reducedMotion.matches);
     this.#slide(new Map([...cards].map(([name, [, place]]) => [name, place])));
   }

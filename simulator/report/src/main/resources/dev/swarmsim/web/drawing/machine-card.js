@@ -18,7 +18,8 @@ const OVERDUE = .85;
  * @param {string} state
  * @param {Orchestrator} orchestrator
  */
-function lookOf({manager, member, state: power, cutOff, status}, state, {words}) {
+function lookOf({manager, member, removed, state: power, cutOff, status}, state, {words}) {
+  if (removed) return "removed";
   if (power !== "up" || manager && !member?.running) return power === "off" ? "off" : "stopped";
   if (manager) return member?.stale ? "stale" : member?.separate ? "apart" : state.replace("pre-", "");
   return cutOff || state === words.markedDown ? "apart" : !status ? "outside" : "";
@@ -56,7 +57,7 @@ export class MachineCard {
     const {name, manager, member, availability} = machine, state = machineState(machine, orchestrator), look = lookOf(machine, state, orchestrator);
     const roles = layers.has("raft") || layers.has("quorum") || layers.has("log");
     const {words, glossary, explainsRoles} = orchestrator, title = words.manager;
-    const badge = [machine.status === "down" && words.downBadge, machine.disk && `disk ${machine.disk}`].filter(Boolean).join(" · ");
+    const badge = [machine.status === "down" && words.downBadge, machine.staleCache && "stale cache", machine.disk && `disk ${machine.disk}`].filter(Boolean).join(" · ");
     const word = manager && !roles && member?.running ? title : state;
     const notes = [
       manager && availability !== "active" && availability, !manager && machine.slow.length > 0 && "slow",
@@ -66,12 +67,12 @@ export class MachineCard {
     this.#raft.hidden = !manager || !layers.has("raft");
     this.#need = member?.need ?? 0;
     setText(this.#term, member ? `term ${member.term}` : "");
-    if (!differs(this.element, manager, word, look, notes, badge, title)) return;
+    if (!differs(this.element, manager, machine.state, word, look, notes, badge, title)) return;
     this.element.className = `machine ${manager ? "manager" : "worker"} ${word === title ? "follower" : look}`;
     this.button.title = glossary[word] && (explainsRoles || !roles) ? `${name} is a ${word}. ${glossary[word]}` : `${name}: ${word}`;
     setChildren(this.button, spoken(manager ? `${title} ` : "node "), html("b", {}, clipped(name, 3)), " ",
       html("small", {class: word === words.worker && !notes.length && "plain"},
-        look === "off" && glyph("power"), word.endsWith("leader") && glyph("crown"), html("span", {}, [word, ...notes].join(" · "))),
+        machine.state === "off" && glyph("power"), word.endsWith("leader") && glyph("crown"), html("span", {}, [word, ...notes].join(" · "))),
       badge && badge !== state && html("span", {class: "badge"}, " ", badge));
   }
 

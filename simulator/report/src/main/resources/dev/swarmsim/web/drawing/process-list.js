@@ -23,9 +23,9 @@ export class ProcessList {
    * @param {Machine} machine
    * @param {Orchestrator} orchestrator
    */
-  draw({name: machine, state: power, processes}, orchestrator) {
-    if (!differs(this.element, processes, power)) return;
-    const shown = processes.filter(({name, state}) => !programOf(orchestrator, name).everywhere || state !== "up" && power === "up");
+  draw({name: machine, state: power, processes, removed}, orchestrator) {
+    if (!differs(this.element, processes, power, removed)) return;
+    const shown = removed && power === "off" ? [] : processes.filter(({name, state}) => !programOf(orchestrator, name).everywhere || state !== "up" && power === "up");
     arrange(this.element, shown.map(process => {
       const {name, state, leads} = process;
       /** @type {HTMLElement} */

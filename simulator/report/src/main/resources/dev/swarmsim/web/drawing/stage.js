@@ -10,6 +10,7 @@ import {withTerms} from "../ui/glossary.js";
 import {Floor} from "./floor.js";
 import {LAYERS} from "./layers.js";
 import {LogGrid} from "./log-grid.js";
+import {Revisions} from "./revisions.js";
 import {Seats} from "./seats.js";
 import {Workloads} from "./workloads.js";
 
@@ -67,8 +68,9 @@ export class Stage {
   #seats = new Seats();
   #floor = new Floor((picked, anchor) => this.onPick(picked, anchor));
   #workloads = new Workloads((picked, anchor) => this.onPick(picked, anchor));
+  #revisions = new Revisions();
   #logs = new LogGrid();
-  #scene = html("div", {class: "scene"}, this.#floor.element, html("div", {class: "details"}, this.#workloads.element, this.#logs.element));
+  #scene = html("div", {class: "scene"}, this.#floor.element, html("div", {class: "details"}, this.#revisions.element, this.#workloads.element, this.#logs.element));
   #room = html("div", {class: "stage-room"}, this.#scene);
 
   /** @type {Direction} */
@@ -173,7 +175,8 @@ export class Stage {
     this.#seats.draw(layers.has("quorum") ? frame.quorum : null);
     this.#logs.element.hidden = !layers.has("log") || !frame.machines.some(machine => machine.member);
     this.#logs.element.classList.toggle("termless", !layers.has("raft"));
-    const structure = [this.#floor.draw(frame, layers, !this.#direction.layers), [...layers], room.offsetWidth, room.offsetHeight];
+    const structure = [this.#floor.draw(frame, layers, !this.#direction.layers), [...layers], !frame.revisions, room.offsetWidth, room.offsetHeight];
+    this.#revisions.draw(frame);
     this.#workloads.draw(frame, layers);
     this.#drawLogs(frame);
     // The scene grows again only with a new structure, or when much has left it; otherwise every new task would make it jump.

@@ -34,7 +34,8 @@ const FAILURES = [
  * @param {Orchestrator} orchestrator
  */
 export function machineState(machine, {words, workerState}) {
-  const {state, manager, member} = machine;
+  const {state, manager, member, removed} = machine;
+  if (removed) return "removed";
   if (state !== "up") return {off: "no power", killed: words.killed, paused: "paused"}[state];
   if (!manager) return workerState(machine);
   return !member?.running ? words.noMember : member.stale ? "stale leader" : member.separate ? "other cluster" : member.role;
@@ -133,6 +134,7 @@ export function linkState(from, to) {
  */
 export function whyRole({machines, quorum, orchestrator, words}, machine) {
   const {name, member} = machine;
+  if (machine.removed) return [`${name} was removed from the ${words.voter}s.`, "It has no vote, and the quorum does not count it."];
   if (!member?.running || !quorum) {
     return [`${name} cannot vote: ${machineState(machine, orchestrator)}.`, `It counts towards the number of ${words.voter}s until it is ${words.leaves}.`];
   }

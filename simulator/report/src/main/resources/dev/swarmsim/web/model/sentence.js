@@ -49,7 +49,7 @@ export function sentenceOf(state) {
   /** @type {Sentence} */
   const [tone, headline, detail] = quorum.rival ? twoLeaders(state, quorum) : !quorum.writable ? noQuorum(state, quorum)
     : quorum.blocked ? ["bad", `Nothing can be changed: ${quorum.blocked}.`, hasWorkloads(state) ? "Running containers keep running." : ""]
-    : quorum.leader ? orchestrator.controlTrouble(state) ?? working(state, quorum) : noLeader(state, quorum);
+    : quorum.leader ? withLeader(state, quorum) : noLeader(state, quorum);
   const stale = quorum.stale.map(name => ` ${name} does not know yet that it has lost its quorum.`).join("");
   return {tone, headline, detail: detail + stale};
 }
@@ -94,6 +94,19 @@ function noLeader({machines, words}, {reach, up}) {
 }
 
 /**
+ * A wait of the control plane ends by itself, so it is the headline only if nothing else is wrong.
+ *
+ * @param {State} state
+ * @param {Quorum} quorum
+ * @returns {Sentence}
+ */
+function withLeader(state, quorum) {
+  const control = state.orchestrator.controlTrouble(state), usual = working(state, quorum);
+  if (!control) return usual;
+  return control[0] === "bad" || usual[0] === "good" ? control : [usual[0], usual[1], `${control[1]} ${control[2]}`];
+}
+
+/**
  * @param {State} state
  * @param {Quorum} quorum
  * @returns {Sentence}
@@ -102,7 +115,8 @@ function working(state, quorum) {
   const {leader, reach, need, voters} = quorum, spare = reach.length - need, {words} = state, eviction = nextEviction(state);
   const margin = spare > 0 ? `The ${words.cluster} can lose ${plural(spare, `more ${words.manager}`)}.` : `Losing a ${words.manager} now would end the quorum.`;
   const rule = need * 2 <= voters.length ? ` The quorum rule is unsafe: ${need} of ${voters.length} is not a majority.` : "";
-  const trouble = workloadTrouble(state) || machineTrouble(state, quorum) || routeTrouble(state) || visitorTrouble(state), leads = `${leader} is ${words.leader}.`;
+  const trouble = workloadTrouble(state) || machineTrouble(state, quorum) || routeTrouble(state) || visitorTrouble(state) || toleranceTrouble(state, quorum);
+  const leads = `${leader} is ${words.leader}.`;
   const obstacle = unitsOf(state).find(unit => unit.machine && unit.obstacle?.certain)?.obstacle;
   if (trouble && obstacle) return ["tight", trouble, `A replacement will find no node: ${obstacle.text}.`];
   if (trouble && eviction < Infinity) {
@@ -145,10 +159,21 @@ function visitorTrouble(state) {
 }
 
 /**
+ * Reports a repair that is not finished: members were removed, and too few have taken their place.
+ *
  * @param {State} state
  * @param {Quorum} quorum
  */
-function machineTrouble({machines, orchestrator, words}, {voters, reach}) {
+function toleranceTrouble({machines, words}, {voters, need}) {
+  return voters.length === need && machines.some(({removed}) => removed) ? `The ${words.cluster} works, but has only ${plural(voters.length, words.voter)}.` : "";
+}
+
+/**
+ * @param {State} state
+ * @param {Quorum} quorum
+ */
+function machineTrouble({machines: all, orchestrator, words}, {voters, reach}) {
+  const machines = all.filter(({removed}) => !removed);
   const away = machines.filter(machine => machine.status && (unreachable(machine, orchestrator) || machine.status === "down")
     || voters.includes(machine.name) && !reach.includes(machine.name));
   const word = away.every(machine => machine.state === "off") ? "down" : "not available";

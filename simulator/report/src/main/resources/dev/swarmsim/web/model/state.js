@@ -23,6 +23,7 @@ export function stateAt(recording, t) {
     quorum, machines, workloads,
     orchestrator, words: orchestrator.words,
     routes: recording.entries("route", t).map(([, route]) => route),
+    revisions: recording.value("revisions", "", t) ?? null,
     unplaced: quorum ? placeUnits(recording, machines, workloads, t) : [],
     visits: quorum ? recording.entries("visits", t).map(([, visits]) => visits) : [],
     namedIndexes: recording.namedIndexes,
@@ -52,6 +53,7 @@ function machinesAt(recording, quorum, t) {
   /** @type {string[]} */
   const names = recording.value("names", "", t) ?? [];
   const spared = new Set(recording.value("spared", "", t));
+  const stale = recording.value("revisions", "", t)?.machines ?? [];
   return names.map(name => {
     const {status = "", availability = "", zone = "", capacity = [0, 0], role} = stored.get(name) ?? {};
     const votes = !!quorum?.voters.includes(name), last = memberAt(recording, name, quorum, t);
@@ -62,6 +64,8 @@ function machinesAt(recording, quorum, t) {
       spared: spared.has(name),
       state: recording.value("machine", name, t) ?? "off",
       manager: !!member || votes,
+      removed: !!quorum && !!member && !member.running && !votes,
+      staleCache: stale.includes(name),
       processes: recording.value("processes", name, t) ?? [],
       cut: recording.value("cut", name, t) ?? [],
       slow: recording.value("slow", name, t) ?? [],

@@ -65,6 +65,8 @@
  * @property {string} name
  * @property {"up" | "off" | "killed" | "paused"} state
  * @property {boolean} manager
+ * @property {boolean} removed whether it is a manager whose member has no vote any more, and does not run
+ * @property {boolean} staleCache whether one of its programs has not noticed a restore
  * @property {Member | null} member
  * @property {Process[]} processes empty in a swarm
  * @property {string} status as the managers store it; empty if they do not know the machine
@@ -131,6 +133,17 @@
  * @property {string[]} workloads those that its endpoints belong to, ready or not
  */
 
+/**
+ * Where the store stands after a snapshot or a restore; see RevisionRows.java.
+ *
+ * @typedef {object} Revisions
+ * @property {number} store
+ * @property {[name: string, revision: number]} [snapshot] the latest one
+ * @property {string[]} stale the programs that have not noticed a restore
+ * @property {string[]} machines on which those run
+ * @property {number} cached the last revision that they have seen
+ */
+
 /** @typedef {[machine: string, unit: string, failure: string]} Path */
 
 /**
@@ -186,6 +199,7 @@
  * @property {Machine[]} machines
  * @property {Workload[]} workloads
  * @property {Route[]} routes
+ * @property {Revisions | null} revisions null while they do not matter
  * @property {Unit[]} unplaced
  * @property {Visits[]} visits
  * @property {number[]} namedIndexes those at which some log has had a major entry, at any time

@@ -41,4 +41,4 @@ function nextWords([command, ...rest], {machines, workloads, routes, unplaced}) 
 }
 
 /** @type {Client} */
-export const KUBECTL = {program: "kubectl", nextWords, failures: [[/etcdserver: request timed out/, "not confirmed"]]};
+export const KUBECTL = {program: "kubectl", nextWords, failures: [[/etcdserver: request timed out/, "not confirmed"], [/\(NotFound\)/, "NotFound"]]};

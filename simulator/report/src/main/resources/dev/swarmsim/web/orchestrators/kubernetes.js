@@ -1,6 +1,6 @@
 // Kubernetes on the pages. A manager is a control plane, a workload a deployment or the like, and a unit a pod.
 /** @import {Machine, State} from "../model/types.js" */
-/** @import {Orchestrator, Program, Sentence} from "./types.js" */
+/** @import {Orchestrator, Program, Repair, Sentence} from "./types.js" */
 import {SECOND, clockText, plural} from "../ui/format.js";
 import {DOCKER} from "./docker.js";
 import {ETCD_TOOLS} from "./etcd-tools.js";
@@ -66,6 +66,11 @@ function controlTrouble(state) {
     return ["bad", "kubectl gets Forbidden.", "The API server has not read the administrator's role from etcd. If that lasts, etcd has started without its data."];
   }
   if (!serverOf(state)) return ["bad", "No API server can reach etcd.", "Nothing can be read or changed. Running containers keep running."];
+  if (state.revisions?.stale.length) {
+    const {stale: [first, ...others], store, cached} = state.revisions, who = `The ${first}${others.length ? ` and ${plural(others.length, "more program")}` : ""}`;
+    return ["bad", "etcd has gone back in time, and caches are stale.",
+      `${who} ${others.length ? "keep" : "keeps"} what the restore has undone.${store < cached ? ` Changes up to revision ${cached} go unnoticed.` : ""}`];
+  }
   const processes = state.machines.flatMap(machine => machine.processes).filter(process => process.state === "up");
   const idle = Object.keys(PROGRAMS).find(program => PROGRAMS[program].elected && !processes.some(({name, leads}) => name === program && leads));
   if (!idle) return null;
@@ -74,6 +79,36 @@ function controlTrouble(state) {
     ? ["tight", `No ${PROGRAMS[idle].name} holds the lease.`, `${effect} until one takes it over.`]
     : ["bad", `No ${PROGRAMS[idle].name} runs.`, `${effect}.`];
 }
+
+const MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
+const AWAIT_ETCD = "until etcdctl member list; do sleep 5; done";
+const AWAIT_API = "until kubectl get nodes; do sleep 5; done";
+
+/** @type {Repair} */
+const REPAIR = {
+  force: ({processes}) => !processes.some(({pod}) => pod) ? ["etcd --force-new-cluster", AWAIT_ETCD, "etcd --force-new-cluster=false", AWAIT_API] : [
+    "pki=/etc/kubernetes/pki/etcd; export ETCDCTL_CACERT=$pki/ca.crt ETCDCTL_CERT=$pki/server.crt ETCDCTL_KEY=$pki/server.key",
+    `sed -i '/^ *- etcd$/a\\    - --force-new-cluster' ${MANIFEST}`,
+    AWAIT_ETCD,
+    `sed -i /--force-new-cluster/d ${MANIFEST}`,
+    "while pgrep -a etcd | grep -q force-new-cluster; do sleep 2; done",
+    "systemctl restart kubelet",
+    AWAIT_API,
+  ],
+  regrow({machines}, lost, added) {
+    const spare = machines.filter(({manager, state, status}) => !manager && state === "up" && !status);
+    const joining = [...spare, ...lost].slice(0, added);
+    /** @type {(command: string, some: Machine[]) => string[]} */
+    const on = (command, some) => some.length ? [`${command} ${some.map(({name}) => name).join(" ")}`] : [];
+    return !joining.length ? [] : [
+      ...on("kubectl delete node", lost.filter(({status}) => status)),
+      ...on("replace", joining.filter(machine => lost.includes(machine))),
+      "key=$(kubeadm init phase upload-certs --upload-certs | tail -1)",
+      "join=$(kubeadm token create --print-join-command --certificate-key $key)",
+      ...joining.map(({name}) => `ssh ${name} $join`),
+    ];
+  },
+};
 
 /** @type {Orchestrator["outlook"]} */
 function outlook({state, evicted, patience, hasDisk}, {status, spared}, {mode, inferred}) {
@@ -103,7 +138,7 @@ export const KUBERNETES = {
   id: "kubernetes",
   words: {
     ...NEUTRAL.words,
-    name: "Kubernetes", manager: "control plane", worker: "worker", voter: "etcd member", leader: "etcd's leader", ofGroup: " of etcd", role: "etcd: ",
+    name: "Kubernetes", manager: "control plane", worker: "worker", voter: "etcd member", store: "etcd", leader: "etcd's leader", ofGroup: " of etcd", role: "etcd: ",
     unit: "pod", group: "namespace", update: "rollout", killed: "all killed", noMember: "no etcd", down: "NotReady", markedDown: "NotReady", downBadge: "NotReady",
     reports: "Kubernetes reports", counted: "ready",
   },
@@ -115,6 +150,7 @@ export const KUBERNETES = {
     "replica": "One copy of a program: a task or a pod.",
     "control plane": "A machine that manages a Kubernetes cluster. It runs etcd, an API server, a controller manager and a scheduler.",
     "etcd": "The database of Kubernetes. Its members elect a leader and copy a log, as a swarm's managers do.",
+    "etcd revision": "The number of a write in etcd. Each write gets the next one.",
     "api server": "The program through which kubectl and all parts of Kubernetes read and write objects.",
     "controller manager": "The program that creates and deletes pods until the cluster is as you asked.",
     "scheduler": "The program that chooses a node for each new pod.",
@@ -174,7 +210,8 @@ export const KUBERNETES = {
   // A static pod is repaired on its own machine, so the terminal stays there.
   takesCommands: ({processes}) => processes.every(({name, state, pod}) => name !== "kube-apiserver" || state === "up" || pod),
   serverOf,
-  workerState: ({status, cutOff, availability}) => !status ? "no node" : cutOff ? "cut off"
+  repair: REPAIR,
+  workerState: ({status, cutOff, availability, units}) => !status ? units.length ? "not listed" : "spare" : cutOff ? "cut off"
     : status === "down" ? "NotReady" : availability !== "active" ? availability : "worker",
   strayName: (workload, slot) => [workload, slot].filter(Boolean).join("-"),
   markedDown: machine => `${machine} is marked NotReady`,

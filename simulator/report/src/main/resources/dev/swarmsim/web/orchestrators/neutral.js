@@ -5,7 +5,7 @@
 export const NEUTRAL = {
   id: "",
   words: {
-    name: "The cluster", cluster: "cluster", manager: "member", worker: "machine", voter: "member", leader: "the leader", ofGroup: "", role: "",
+    name: "The cluster", cluster: "cluster", manager: "member", worker: "machine", voter: "member", store: "store", leader: "the leader", ofGroup: "", role: "",
     unit: "unit", workload: "workload", group: "group", update: "update",
     processes: "all processes", resumed: "its processes continue", paused: "its processes freeze",
     killed: "killed", noMember: "not running", unformed: "no cluster", down: "down", markedDown: "marked down", downBadge: "",
@@ -44,6 +44,7 @@ export const NEUTRAL = {
   logsFailures: false,
   explainsRoles: true,
   addManager: null,
+  repair: null,
   takesCommands: () => true,
   serverOf: ({quorum}) => (quorum?.leader || quorum?.up[0]) ?? "",
   workerState: ({cutOff, status}) => cutOff ? "cut off" : status === "down" ? "marked down" : "running",

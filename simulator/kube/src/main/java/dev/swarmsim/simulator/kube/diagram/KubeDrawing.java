@@ -65,6 +65,7 @@ public final class KubeDrawing implements ObjectDrawing {
   private final KubeSoftware cluster;
   private final ObjectCache objects;
   private final InferredWorkloads inferred;
+  private final RevisionRows revisions;
   private final Runnable writeControlPlanes;
   private final Supplier<Set<String>> lostNow;
 
@@ -91,6 +92,7 @@ public final class KubeDrawing implements ObjectDrawing {
     this.cluster = cluster;
     this.objects = cluster.objects();
     this.inferred = new InferredWorkloads(rows, workloads, rollouts::containsKey);
+    this.revisions = new RevisionRows(rows, cluster);
     ChangeCounter changes = cluster.infrastructure().changes();
     this.writeControlPlanes =
         changes.ifChanged(
@@ -131,6 +133,10 @@ public final class KubeDrawing implements ObjectDrawing {
       workload(object.namespace(), object.name());
     }
     return List.of(ApiKind.SERVICE, ApiKind.ENDPOINT_SLICE, ApiKind.POD).contains(change.kind());
+  }
+
+  RevisionRows revisions() {
+    return revisions;
   }
 
   private static boolean affectsPlacement(CommittedChange change) {
@@ -421,6 +427,7 @@ public final class KubeDrawing implements ObjectDrawing {
   @Override
   public void poll() {
     writeControlPlanes.run();
+    revisions.poll();
     if (nodesChanged) {
       nodesChanged = false;
       rows.set("spared", "", NodeOutlook.spared(objects));

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Passes the commits of the control plane, and the changes that clients request, to a drawing. */
 public record PlaneDrawing(DiagramCanvas canvas, KubeDrawing objects, KubeSoftware cluster)
@@ -32,6 +33,12 @@ public record PlaneDrawing(DiagramCanvas canvas, KubeDrawing objects, KubeSoftwa
       canvas.pollSoon();
     }
     canvas.workloads().flush();
+  }
+
+  @Override
+  public void saved(String name, LongSupplier revision) {
+    canvas.rows().advanceTo(cluster.nowNanos());
+    objects.revisions().saved(name, revision.getAsLong());
   }
 
   /** Only clients outside the cluster name a field manager. */

@@ -20,6 +20,11 @@ public record DatabaseCopy(ByteString data, long fileBytes, StoreHistory history
         UnsafeByteOperations.unsafeWrap(StoreCodec.encode(store)), fileBytes, history);
   }
 
+  /** Returns its revision, for which it decodes all keys. */
+  public long revision() {
+    return store().revision();
+  }
+
   /** Returns a new store with its keys. */
   public RevisionStore store() {
     return StoreCodec.store(data.toByteArray());

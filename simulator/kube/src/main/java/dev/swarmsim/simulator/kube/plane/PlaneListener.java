@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.machine.check.RaftStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Receives what happens in the control plane. It must not change the simulation. */
 public interface PlaneListener {
@@ -62,6 +63,9 @@ public interface PlaneListener {
   default Optional<Consumer<WatchEvent>> opened(ServedWatch watch) {
     return Optional.empty();
   }
+
+  /** Called when a snapshot of etcd has been saved under a name or path. */
+  default void saved(String name, LongSupplier revision) {}
 
   /** Called when a scheduler or controller manager exits, because it could not renew its lease. */
   default void leaseLost(String node, String program) {}

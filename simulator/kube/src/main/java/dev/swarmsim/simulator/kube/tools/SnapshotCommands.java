@@ -52,7 +52,9 @@ final class SnapshotCommands {
     return etcd.voter()
         .thenAccept(
             member -> {
-              write(run, path, member.copy());
+              DatabaseCopy copy = member.copy();
+              write(run, path, copy);
+              run.cluster().events().publish(listener -> listener.saved(path, copy::revision));
               run.print("Snapshot saved at " + path);
               run.print("Server version " + ToolOutput.STORAGE_VERSION);
             });
