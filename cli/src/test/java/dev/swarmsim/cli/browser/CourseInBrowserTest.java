@@ -91,7 +91,7 @@ class CourseInBrowserTest {
       finish(learner, browser);
       browser.clickText("All lessons");
 
-      browser.awaitText("[data-lesson=quorum-loss]", "Done: 0 of 5 guesses right");
+      browser.awaitText("[data-lesson=quorum-loss]", "Done: 1 of 5 guesses right");
       browser.awaitText(".course-review", "No, not until m2 is back");
       browser.awaitText("#start", "Continue: Does it matter");
       assertEquals(List.of(), browser.accessibilityFindings());

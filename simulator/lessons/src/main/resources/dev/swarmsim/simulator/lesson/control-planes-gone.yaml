@@ -9,9 +9,9 @@ setup:
   - kubectl: create deployment web --image nginx --replicas 2
   - until: running(web) == 2
 steps:
-  - title: The majority is lost
+  - title: Two of three fail
     say:
-      - say: Each control plane has a member of etcd. cp2 and cp3 are about to be lost with their disks.
+      - say: Each control plane has a member of etcd. cp2 and cp3 are about to fail, and nobody expects them back.
         point: [cp2, cp3]
     ask: Can cp1 remove the two members, so that it is a majority alone?
     options:
@@ -46,20 +46,23 @@ steps:
       - wait: 2m
       - {on: cp1, shell: "until kubectl get nodes 2>&1 | grep Forbidden; do sleep 5; done"}
       - {on: cp1, etcdctl: endpoint status, shows: no leader}
+      - {on: cp1, etcdctl: snapshot save before.db}
     why:
       - say: The restarted API server cannot read the roles from etcd, so it forbids everything. Between two restarts, the connection is refused.
         point: cp1
       - say: etcdctl shows the cause, which is that etcd has no leader. If you type it yourself, it also needs certificates, and says which.
         point: quorum
+      - say: Before any repair, we have saved a snapshot. It has etcd's latest revision, because without a quorum there is no further write.
+        point: cp1
   - title: The last resort
     say:
       - say: One flag needs no votes. A member that starts with `--force-new-cluster` removes all others from its own copy.
         point: cp1
     ask: Which objects exist afterwards?
     options:
+      - {text: All that had reached cp1, if: replicas(web) == 2 and writable}
       - text: None, because it is a new cluster
         why: Despite its name, the flag keeps the data. Only the list of members is new.
-      - {text: All that had reached cp1, if: replicas(web) == 2 and writable}
     task: On cp1, run `vi /etc/kubernetes/manifests/etcd.yaml`, and add `- --force-new-cluster` below the line `- etcd`. The kubelet then needs a while to restart etcd.
     do:
       on: cp1
@@ -90,7 +93,7 @@ steps:
       - say: The pods of web kept running all the time.
         point: web
         holds: running(web) == 2
-  - title: Three members again
+  - title: New machines
     say:
       - say: One member tolerates no failure. n1 and n2 are new machines. To join, they need a token and the key to the certificates.
         point: [n1, n2]
@@ -110,25 +113,34 @@ steps:
         point: n1
   - title: A lost member turns up
     say:
-      - say: n2 joins too. Then cp2 is repaired after all, and starts with its old data.
+      - say: n2 joins too. Then somebody repairs cp2 after all. Its disk has survived, so it starts with its old data.
         point: cp2
     ask: What does its member of etcd do?
     options:
       - text: It joins as a fourth member
         why: The forced start has removed it, and a removed member can never return.
+      - {text: It exits, if: control-planes == 3 and up(control-planes) == 3, shows: permanently removed}
       - text: It overwrites the new cluster with its old data
         why: It is only one of three in its own list, so it cannot even elect a leader.
-      - {text: It exits, if: control-planes == 3 and up(control-planes) == 3, shows: permanently removed}
     task: Run the same command on n2.
-    do: {on: n2, shell: $(ssh cp1 cat join)}
+    do: {on: n2, shell: $(ssh cp1 cat join) | tail -1}
     goal: control-planes == 3
     then:
       - restart: cp2
       - wait: 15s
       - {on: cp2, shell: crictl logs --tail 1 $(crictl ps -a -q --name etcd | head -1)}
+      - shutdown: cp2
+      - wait: 20s
+    stops:
+      - when: up(cp2)
+        say: cp2 has power again. Its old data says that it is still one of three members.
+        point: cp2
     why:
       - say: cp1 has told cp2 that it was removed. Had cp2 and cp3 both returned without reaching cp1, they would have formed a second cluster.
         point: cp2
+      - say: We have switched cp2 off again. With cp1, n1 and n2, the cluster is healthy, and survives a failure.
+        point: quorum
+        holds: writable and up(control-planes) == 3 and running(web) == 2
 remember:
   - Without a quorum, etcd cannot even change its members. kubectl gets Forbidden, or no connection.
   - "`--force-new-cluster` keeps the data of one member, and loses what had not reached it."

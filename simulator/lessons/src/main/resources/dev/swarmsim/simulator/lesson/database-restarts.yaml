@@ -25,9 +25,9 @@ steps:
     options:
       - text: Their health check fails
         why: The error would then say "unhealthy container". This service has no health check.
+      - {text: They are killed from outside, shows: non-zero exit (137)}
       - text: postgres exits with an error
         why: Its log has no error, and 137 is not an exit code of its own.
-      - {text: They are killed from outside, shows: non-zero exit (137)}
     then:
       - {on: m1, docker: 'service ps --no-trunc --format "{{.Node}} {{.CurrentState}} {{.Error}}" db'}
     why:
@@ -41,11 +41,11 @@ steps:
         point: w1
     ask: Who sends the signal?
     options:
+      - {text: The kernel, shows: oom db.1}
       - text: Swarm, for an update
         why: The task would be Shutdown, not Failed. The service has never been updated.
       - text: Somebody with `docker kill`
         why: That would leave the event `kill`, and there is none.
-      - {text: The kernel, shows: oom db.1}
     then:
       - {on: w1, docker: 'events --since 5m --until 0s -f event=oom -f event=kill --format "{{.Action}} {{.Actor.Attributes.name}}"'}
     why:

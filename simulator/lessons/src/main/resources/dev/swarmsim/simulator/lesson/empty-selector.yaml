@@ -87,11 +87,11 @@ steps:
   - title: The missing label
     ask: You add the label to the running pod. What else is needed?
     options:
+      - {text: Nothing, shows: "6379    10.244."}
       - text: The pod must be restarted
         why: Labels belong to the object. The container does not know of them.
       - text: The service must be created again
         why: A controller watches all pods, and keeps the endpoints of each service up to date.
-      - {text: Nothing, shows: "6379    10.244."}
     task: Label redis-pod.
     do: {kubectl: label pod redis-pod name=redis-pod}
     then:

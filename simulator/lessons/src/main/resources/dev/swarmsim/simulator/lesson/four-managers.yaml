@@ -15,11 +15,11 @@ steps:
         point: [m1, m2, m3, m4]
     ask: Can it still be changed after the loss of two?
     options:
+      - {text: "No", if: leader == none and up(m1)}
       - text: Yes, half of the managers are enough
         why: If half were enough, the other half could decide something else at the same time.
       - text: Yes, if the leader is not one of them
         why: {say: "The leader m1 survived, and had to step down all the same.", point: m1}
-      - {text: "No", if: leader == none and up(m1)}
     task: Crash m3 and m4.
     do: {crash: [m3, m4]}
     goal: up(managers) == 2 and up(m1)

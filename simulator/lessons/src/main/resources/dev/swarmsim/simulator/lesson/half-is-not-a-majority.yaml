@@ -43,11 +43,11 @@ steps:
         point: [m1, m3]
     ask: They use different images. Which command succeeds?
     options:
+      - {text: Both, shows: ["db postgres", "db mysql"]}
       - text: The first
         why: m3 never learned of the first command, so it saw no conflict.
       - text: The one on the side with the newer term
         why: Terms are compared only when messages arrive, and none crosses the cut.
-      - {text: Both, shows: ["db postgres", "db mysql"]}
     then:
       - {on: m1, docker: service create --detach --name db postgres}
       - wait: 2s

@@ -68,9 +68,9 @@ steps:
     options:
       - text: m1 again
         why: Leadership is not kept on disk. Every manager starts as a follower.
-      - {text: The new leader; m1 follows, if: leaders == 1 and leader != m1}
       - text: Both
         why: m1 starts as a follower, and the first message tells it of the newer term.
+      - {text: The new leader; m1 follows, if: leaders == 1 and leader != m1}
     task: Restart m1.
     do: {restart: m1}
     goal: up(m1)

@@ -84,9 +84,9 @@ steps:
   - title: Switched off on purpose
     ask: w2 needs maintenance. Does draining it first make a difference?
     options:
+      - {text: "Yes, its tasks are replaced within seconds", if: running(web) == 6 and running(on w2) == 0}
       - text: No, the same 20 seconds
         why: Most of those seconds went into noticing the failure. This time you told the manager.
-      - {text: "Yes, its tasks are replaced within seconds", if: running(web) == 6 and running(on w2) == 0}
     task: Drain w2.
     do: {on: m1, docker: node update --availability drain w2}
     goal: running(on w2) == 0 and up(w2)

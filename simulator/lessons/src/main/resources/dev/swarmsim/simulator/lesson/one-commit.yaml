@@ -75,9 +75,9 @@ steps:
     options:
       - text: m1 rejects it without writing anything
         why: m1 cannot see that m3 is off. It finds out only when the replies stay away.
-      - {text: "Onto m1's disk, but it is not committed", shows: [m1 has entry, Error]}
       - text: m1 commits it alone
         why: {say: One of three is no majority. The other two might be electing a leader right now., point: quorum}
+      - {text: "Onto m1's disk, but it is not committed", shows: [m1 has entry, Error]}
     task: Crash m3.
     do: {crash: m3}
     goal: not up(m3)

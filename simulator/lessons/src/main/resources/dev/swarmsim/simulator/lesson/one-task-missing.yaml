@@ -41,11 +41,11 @@ steps:
         point: [w2, w3]
     ask: What is different on w3?
     options:
+      - {text: It has another kind of processor, shows: [exec format error, w3 aarch64]}
       - text: A configuration file is missing
         why: The program would say so. It has not run at all; the log line is from the container runtime.
       - text: It has too little memory
         why: All nodes have the same memory, and the exit code would be 137.
-      - {text: It has another kind of processor, shows: [exec format error, w3 aarch64]}
     then:
       - {on: m1, docker: service logs --tail 1 --raw agent}
       - {on: m1, docker: 'node inspect -f "{{.Description.Hostname}} {{.Description.Platform.Architecture}}" w2 w3'}

@@ -89,11 +89,11 @@ steps:
     file: deployment-def.yml
     ask: What does Kubernetes create from this file?
     options:
+      - {text: A replica set that creates three pods, if: running(web) == 3, shows: replicaset.apps/web-}
       - text: One pod with three containers
         why: Kubernetes scales by pods. The containers of one pod are usually different programs that belong together.
       - text: Three pods, and nothing between them and the deployment
         why: Look at the list. There is one more object, whose name the pods carry in theirs.
-      - {text: A replica set that creates three pods, if: running(web) == 3, shows: replicaset.apps/web-}
     task: Create the deployment.
     do: {kubectl: create -f deployment-def.yml}
     goal: replicas(web) == 3

@@ -82,9 +82,9 @@ steps:
     options:
       - text: Errors, because the containers stop
         why: {say: "Nobody tells the workers to stop anything, so they do not.", point: web}
+      - {text: "The website, as before", if: running(web) == 8 and answers(8080) == 5 and leader == none}
       - text: More and more errors, as the workers time out
         why: {say: A worker keeps its containers for as long as it has no new orders., point: web}
-      - {text: "The website, as before", if: running(web) == 8 and answers(8080) == 5 and leader == none}
     then:
       - wait: 60s
       - {on: m1, docker: node ls, refused: The swarm does not have a leader}
@@ -102,11 +102,11 @@ steps:
     layers: [quorum, visitors, operator]
     ask: A container of web exits. Is it replaced?
     options:
+      - {text: "No", if: running(web) < 8}
       - text: Yes, its worker restarts it
         why: Swarm never restarts a task's container. It creates a new task, and only a leader can do that.
       - text: Yes, m1 starts one on another worker
         why: {say: "m1 is no longer the leader, and alone it cannot commit a new task.", point: m1}
-      - {text: "No", if: running(web) < 8}
     task: Kill the container of web.1.
     do: {die: web.1}
     goal: running(web) < 8

@@ -21,11 +21,11 @@ steps:
         point: web
     ask: What do the managers know about the problem?
     options:
+      - {text: "Nothing: all looks healthy", if: "running(web) == 3 and node(w1) == ready and node(w2) == ready"}
       - text: A node is Down
         why: All three are Ready. Their heartbeats reach the manager on port 2377.
       - text: A task of web keeps failing
         why: {say: "All three tasks run, and none has been replaced.", point: web}
-      - {text: "Nothing: all looks healthy", if: "running(web) == 3 and node(w1) == ready and node(w2) == ready"}
     then:
       - {on: m1, docker: node ls}
       - {on: m1, docker: service ls}

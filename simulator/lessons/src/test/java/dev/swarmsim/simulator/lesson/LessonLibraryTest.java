@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.lesson;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
@@ -57,6 +58,51 @@ class LessonLibraryTest {
             lesson.name());
       }
     }
+  }
+
+  @Test
+  void noLessonFavoursOnePlaceForTheRightAnswer() {
+    for (LessonScript lesson : LessonLibrary.scripts(Orchestrators.parser())) {
+      List<Place> places = placesOfRightAnswers(lesson);
+      for (Place place : Place.values()) {
+        String message = lesson.name() + ": " + places;
+        assertTrue(Collections.frequency(places, place) <= (places.size() + 1) / 2, message);
+        assertEquals(
+            -1, Collections.indexOfSubList(places, Collections.nCopies(3, place)), message);
+      }
+    }
+  }
+
+  @Test
+  void eachPlaceHasAQuarterOfTheCoursesRightAnswers() {
+    var places = new ArrayList<Place>();
+    LessonLibrary.scripts(Orchestrators.parser())
+        .forEach(lesson -> places.addAll(placesOfRightAnswers(lesson)));
+
+    for (Place place : Place.values()) {
+      assertTrue(Collections.frequency(places, place) * 4 >= places.size(), place + ": " + places);
+    }
+  }
+
+  private enum Place {
+    FIRST,
+    BETWEEN,
+    LAST
+  }
+
+  /** Leaves out the questions at which several options can be right, depending on the run. */
+  private static List<Place> placesOfRightAnswers(LessonScript lesson) {
+    var places = new ArrayList<Place>();
+    for (ScriptStep step : lesson.steps()) {
+      List<ScriptStep.Option> tested =
+          step.options().stream().filter(ScriptStep.Option::hasTest).toList();
+      if (tested.size() == 1) {
+        int index = step.options().indexOf(tested.getFirst());
+        int last = step.options().size() - 1;
+        places.add(index == 0 ? Place.FIRST : index == last ? Place.LAST : Place.BETWEEN);
+      }
+    }
+    return places;
   }
 
   @Test
