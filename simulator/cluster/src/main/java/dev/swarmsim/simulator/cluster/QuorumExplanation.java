@@ -157,7 +157,7 @@ final class QuorumExplanation {
     }
     Optional<String> survivor =
         quorum.up().stream()
-            .filter(node -> view.member(node).isPresent())
+            .filter(node -> view.names().contains(node) && view.member(node).isPresent())
             .max(Comparator.comparing(node -> view.member(node).orElseThrow().log().last()));
     if (survivor.isPresent()) {
       List<String> gone = missing.stream().filter(one -> !quorum.up().contains(one)).toList();
@@ -214,7 +214,8 @@ final class QuorumExplanation {
               ? "but one more failure ends the quorum"
               : "and %d more may fail".formatted(spare);
       String growth = quorum.voters().size() < TOLERANT_VOTERS ? "add voters" : "nothing";
-      text.conclude(new Conclusion("writes commit, " + margin, rule(), revival().orElse(growth)));
+      String remedy = revival().orElse(missing.isEmpty() ? growth : "replace the lost voters");
+      text.conclude(new Conclusion("writes commit, " + margin, rule(), remedy));
       addReplacement(text);
     }
   }

@@ -142,6 +142,18 @@ final class ExplainQuorumTest {
     assertTrue(explain("elections").contains("restart m2 m3; explain quorum"));
   }
 
+  @ParameterizedTest
+  @MethodSource("clusters")
+  void commandsReplaceAVoterThatHasLostItsDisk(String cluster) throws ScenarioException {
+    form(cluster);
+    type("replace m3");
+    assertSays("m3 has no data", "to change: replace the lost voters");
+
+    followAdvice();
+
+    assertTolerant();
+  }
+
   @Test
   void obstacleDespiteAQuorumIsNamed() throws ScenarioException {
     form(KUBERNETES);
