@@ -52,10 +52,10 @@ steps:
         point: cp1
       - say: etcdctl shows the cause, which is that etcd has no leader. If you type it yourself, it also needs certificates, and says which.
         point: quorum
-      - say: Before any repair, we have saved a snapshot. It has etcd's latest revision, because without a quorum there is no further write.
-        point: cp1
   - title: The last resort
     say:
+      - say: Before any repair, we have saved a snapshot. etcd numbers its writes, and without a quorum that revision stands still.
+        point: cp1
       - say: One flag needs no votes. A member that starts with `--force-new-cluster` removes all others from its own copy.
         point: cp1
     ask: Which objects exist afterwards?
@@ -128,7 +128,7 @@ steps:
     then:
       - restart: cp2
       - wait: 15s
-      - {on: cp2, shell: crictl logs --tail 1 $(crictl ps -a -q --name etcd | head -1)}
+      - {on: cp2, shell: crictl logs --tail 1 $(crictl ps -aq --name etcd | head -1)}
       - shutdown: cp2
       - wait: 20s
     stops:
