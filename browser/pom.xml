@@ -20,6 +20,7 @@
     <!-- Pinned: the patches name TeaVM's private members. -->
     <teavm.version>0.16.0</teavm.version>
     <asm.version>9.10.1</asm.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <exec-maven-plugin.version>3.6.2</exec-maven-plugin.version>
     <swarmsim.browser.java>${java.home}/bin/java</swarmsim.browser.java>
     <!-- "readable" keeps the names of classes and methods, for stack traces and profiles. -->
@@ -76,6 +77,21 @@
       <artifactId>asm-commons</artifactId>
       <version>${asm.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-heading-anchor</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
   </dependencies>
 
   <build>
@@ -108,6 +124,22 @@
                 <argument>${project.build.directory}/js/simulator.js</argument>
                 <argument>${project.build.directory}/teavm</argument>
                 <argument>${swarmsim.browser.names}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>manual</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <arguments>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>dev.swarmsim.browser.compile.ManualPages</argument>
+                <argument>${project.basedir}/../docs</argument>
+                <argument>${project.build.directory}/js/manual</argument>
               </arguments>
             </configuration>
           </execution>

@@ -82,6 +82,11 @@ export class DrivenBrowser {
   /** Runs a function in the page. @type {(action: Function, ...args: unknown[]) => Promise<any>} */
   run = (action, ...args) => this.call("POST", "/execute/sync", {script: `return (${action})(...arguments)`, args});
 
+  /** Waits until a function in the page returns true. @type {(test: Function, ...args: unknown[]) => Promise<void>} */
+  until = (test, ...args) => eventually(async () => {
+    if (!await this.run(test, ...args)) throw new Error(`still false: ${test}`);
+  });
+
   /** Waits for a visible element that contains a text. @type {(selector: string, text?: string) => Promise<object>} */
   find = (selector, text = "") => eventually(() => this.#element(selector, text));
 

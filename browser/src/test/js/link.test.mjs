@@ -48,6 +48,14 @@ test("a link opens after a mail program has escaped or wrapped it", async () => 
   }
 });
 
+test("a link opens with the punctuation of its sentence, or with a tracking key", async () => {
+  for (const end of [".", ").", ",", "%22", "%3E;", "!?", "%E2%80%9D", "_", "--", "&utm_source=mail", "?utm_medium=a&fbclid=b"]) {
+    assert.deepEqual(await readLink(VERSION_1 + end, []), LINK, end);
+  }
+  assert.deepEqual(await readLink(encodeURIComponent(encodeURIComponent(VERSION_1)), []), LINK);
+  assert.equal((await readLink("v=1&name=drain&at=1.5s).", SHIPPED)).at, 1.5e6);
+});
+
 test("a link that is cut off anywhere is rejected", async () => {
   for (let length = 0; length < VERSION_1.length; length++) {
     await assert.rejects(readLink(VERSION_1.slice(0, length), []), /cut off|no version/, `at ${length}`);

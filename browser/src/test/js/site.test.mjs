@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import {after, test} from "node:test";
-import {deflateSync, gzipSync} from "node:zlib";
+import {deflateSync, gunzipSync, gzipSync} from "node:zlib";
 import {DrivenBrowser, ENTER} from "./driven-browser.mjs";
 import {readSite, serve} from "./static-server.mjs";
 
@@ -27,6 +27,9 @@ async function command(line, output = line) {
   await type("#docker-line", line + ENTER);
   await find("#output", output);
 }
+
+/** Waits until the browser has stored a text. @type {(key: string, text: string) => Promise<void>} */
+const stored = (key, text) => browser.until((key, text) => globalThis.localStorage.getItem(`swarmsim ${key}`)?.includes(text), key, text);
 
 /** Makes the first move that each scene offers, up to a scene. @param {string} goal a selector */
 async function learnUntil(goal) {
@@ -80,11 +83,16 @@ test("an experiment becomes a link, whose receiver sees the same run in a frame 
   t.after(teacher.close);
   await browser.go(teacher.url);
   await browser.enterFrame("iframe");
-  await find("#link-banner", "This is the shared run");
-  await find(".stage-sentence", "uorum");
+  await find(".stage-sentence", "No quorum");
   await picture("embedded");
+  assert.deepEqual(await run(() => [...document.querySelectorAll("button")].filter(one => !one.closest(".stage") && one.checkVisibility()).map(one => one.dataset.time ?? one.textContent).filter(one => one !== "Stop")), ["toggle"]);
+  assert.ok(await run(() => document.documentElement.scrollHeight <= globalThis.innerHeight));
+
+  await browser.go(await run(link => link.href, await find("#whole-page")));
+  await find("#link-banner", "This is the shared run");
+  await find("#output", "Error response from daemon");
+  await picture("received");
   await click('[data-time="toggle"]');
-  await click('[data-panel="terminal"][aria-pressed="false"]');
   await command("restart all");
   await find(".stage-sentence", "is the leader");
   await command("docker service ls", "replicated");
@@ -96,6 +104,109 @@ test("an experiment becomes a link, whose receiver sees the same run in a frame 
   await find("#link-banner", "It differs in the quorum. The link was made with swarmsim 0.4.9");
   await picture("other-outcome");
   assert.deepEqual(site.missing, []);
+});
+
+test("a reload continues an experiment, with the same run", async t => {
+  const own = await serve(files);
+  t.after(own.close);
+  await browser.go(`${own.url}live.html`);
+  await click('[data-panel="terminal"][aria-pressed="false"]');
+  await command("docker service create -d -q --name kept nginx && echo CREATED | tr A-Z a-z", "created");
+  const [id] = (await read("#output")).match(/\w{25}/);
+  await command("crash m2");
+  await find(".stage-room", "no power");
+  await stored("work", "crash m2");
+
+  await browser.go(`${own.url}live.html`);
+  await find("#link-banner", "Your work continues");
+  await find("#output", id);
+  await find(".stage-room", "no power");
+});
+
+test("an exercise is solved across a reload, and its link shows the teacher what was typed", async () => {
+  await browser.go(site.url);
+  await click("a", "The managers that nobody misses");
+  await find("#task", "3 of 5 goals met");
+  await command("restart m4", "m4 is gone for good");
+  await click("#hint");
+  await find("#task", "Hint 1:");
+  await picture("exercise");
+  await stored("work", '"hints":1');
+  await browser.go(await run(() => document.location.href));
+  await find("#link-banner", "Your work continues");
+  await find("#task", "Hint 1:");
+  await command("docker node demote m4 m5", "m5 demoted");
+  await find("#task", "Solved");
+  await click("#hand-in");
+  await find("#share-dialog", "This answer solves the exercise");
+  const link = await read("#answer-link input");
+  await picture("hand-in");
+
+  await browser.go(`${link}).`);
+  await find("#task", "Solved");
+  await find("#output", "m4 is gone for good");
+  await find("#output", "m5 demoted");
+  assert.equal(await run(() => document.querySelector("#link-banner.warning")), null);
+  await picture("answer");
+  await browser.go(site.url);
+  await find(".course-lesson.done", "Solved");
+});
+
+test("a reload continues a lesson, and its end gives a link with the first guesses", async t => {
+  const own = await serve(files);
+  t.after(own.close);
+  await browser.go(`${own.url}quorum-loss.html`);
+  await learnUntil('.lesson[data-step="3"]');
+  await browser.go(`${own.url}quorum-loss.html`);
+  await find('.lesson[data-step="3"]');
+  await learnUntil('.lesson[data-scene="end"]');
+  const [, right] = (await read(".lesson-summary")).match(/Right guesses: (\d of \d)/);
+  await click('[data-move="share"]');
+  await type("#own-name", "<b>A (1)");
+  const link = await read("#result-dialog input[readonly]");
+
+  await browser.go(link.replace(own.url, site.url) + ".");
+  await find("#result-dialog", "The result of <b>A (1)");
+  await find("#result-dialog", `${right} first guesses right`);
+  await picture("lesson-result");
+});
+
+test("the front page leads to Kubernetes and to the manual", async () => {
+  await browser.go(site.url);
+  await click("nav a", "Kubernetes");
+  await find(".stage-room", "cp3");
+  await browser.go(site.url);
+  await click("nav a", "Manual");
+  await click("a", "exercise");
+  await find("h1", "exercise");
+  assert.deepEqual(site.missing, []);
+});
+
+test("a page never runs the modules of another version, and the stored copy stands in for a broken server", async t => {
+  const served = new Map(files), own = await serve(served, {"Cache-Control": "no-store"});
+  t.after(own.close);
+  const text = path => gunzipSync(files.get(path)).toString(), [, version] = text("live.html").match(/swarmsim site (\w+)/);
+  const update = path => served.set(path, gzipSync(text(path).replaceAll(version, "next").replace("<title>swarmsim", "<title>next")));
+  await browser.go(own.url);
+  await find("html[data-offline]");
+
+  // During an upload, the old page has all its files from the copy.
+  update("simulator.js");
+  served.delete("web/live/live.js");
+  await browser.go(`${own.url}live.html`);
+  await find(".stage-sentence", "Healthy");
+  served.delete("live.html");
+  await browser.go(`${own.url}live.html`);
+  await find("#share");
+
+  update("live.html");
+  await browser.go(`${own.url}live.html`);
+  await find("#connecting", "has just been updated");
+
+  for (const path of files.keys()) if (!path.startsWith("manual")) update(path);
+  await browser.go(`${own.url}live.html`);
+  await find("#share");
+  assert.equal(await run(() => document.title), "next");
 });
 
 test("a link that 38a71d5 shared still shows its lost quorum", async () => {

@@ -28,10 +28,12 @@ export async function serve(files, headers = {}) {
   const missing = [];
   const server = createServer((request, response) => {
     const path = request.url.replace(/\?.*/, "").replace(PREFIX, "") || "index.html", file = files.get(path);
+    // The trailer of gzip is a checksum and the length.
+    const tag = `"${file?.subarray(-8).toString("hex")}"`;
     if (!file) missing.push(path);
     if (!file) response.writeHead(404).end();
-    else if (request.headers["if-none-match"]) response.writeHead(304, headers).end();
-    else response.writeHead(200, {"Content-Type": TYPES[extname(path)], "Content-Encoding": "gzip", "ETag": '"1"', ...headers}).end(file);
+    else if (request.headers["if-none-match"] === tag) response.writeHead(304, headers).end();
+    else response.writeHead(200, {"Content-Type": TYPES[extname(path)] ?? "application/octet-stream", "Content-Encoding": "gzip", "ETag": tag, ...headers}).end(file);
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   return {url: `http://127.0.0.1:${server.address().port}${PREFIX}`, missing, close: () => server.close().closeAllConnections()};

@@ -45,3 +45,20 @@ swarm:
   from: [{again: {crash: leader}, times: 2..3, every: 1s..2s}]
   vary: {managers: 1..3, settings: {tick: 1s..2s}}
 liveness: {heal: 1m, converge-within: 1m}
+---
+scenario: 1
+name: exercise
+about: Repair it.
+cluster: {managers: 3}
+steps: [{at: 0s, crash: [m2, m3]}]
+exercise:
+  title: Two down
+  start: 1m
+  goals: [{text: It takes writes, if: writable}, {text: m1 stays up, always: up(m1)}]
+  stays: 1m
+  hints: [Count the votes.]
+  cause: Two are off.
+  faults: [restart]
+  gone: [m3]
+  solution: [{on: m1, shell: restart m2}]
+  answer: {by: A, hints: 1, until: 2m, lines: [{at: 70s, on: m1, shell: restart m2}]}

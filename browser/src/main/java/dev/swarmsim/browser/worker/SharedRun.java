@@ -11,10 +11,12 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,10 +33,24 @@ import java.util.function.Consumer;
  * @param verbatim whether the text is that of an opened file, with any secrets that it has
  */
 record SharedRun(
-    String scenario, String traceHash, String outcome, List<String> notes, boolean verbatim) {
+    String scenario,
+    long atNanos,
+    String traceHash,
+    String outcome,
+    List<String> notes,
+    boolean verbatim) {
   /** Shares a scenario that has been played without further input. */
   static SharedRun ofFile(String text, long atNanos, ScenarioReview review) {
     return play(text, new EventDigest(atNanos), review);
+  }
+
+  /**
+   * Shares an exercise. That needs no replay, however long the student has worked, because the
+   * lines of its answer are all the input.
+   */
+  static SharedRun ofExercise(SimStage stage, Exercise exercise) {
+    String text = ScenarioWriter.write(stage.scenario().with(exercise));
+    return new SharedRun(text, stage.nowNanos(), stage.traceHash(), "", List.of(), true);
   }
 
   /** Shares all input of a session, also that after the link's time. */
@@ -70,7 +86,7 @@ record SharedRun(
           "differs: not all messages are the same as in this session; open the link to see its"
               + " run");
     }
-    return new SharedRun(saved.text(), run.traceHash(), run.outcome(), notes, false);
+    return new SharedRun(saved.text(), atNanos, run.traceHash(), run.outcome(), notes, false);
   }
 
   private static SharedRun play(String text, EventDigest digest, ScenarioReview review) {
@@ -81,12 +97,14 @@ record SharedRun(
     stage.watchedBy(digest);
     stage.scheduleScenario();
     stage.runTo(Math.max(stage.nowNanos(), digest.untilNanos));
-    return new SharedRun(text, stage.traceHash(), outcome.digest(), List.of(), true);
+    return new SharedRun(
+        text, digest.untilNanos, stage.traceHash(), outcome.digest(), List.of(), true);
   }
 
   Map<String, Object> json() {
     return new JsonObject()
         .put("scenario", scenario)
+        .put("at", Math.ceilDiv(atNanos, 1_000))
         .put("hash", traceHash)
         .put("outcome", outcome)
         .put("notes", notes)

@@ -1,18 +1,26 @@
 package dev.swarmsim.browser.worker;
 
 import dev.swarmsim.server.control.ClientFaultStep;
+import dev.swarmsim.server.control.LessonPickerRoutes;
 import dev.swarmsim.server.control.SessionRoutes;
 import dev.swarmsim.server.control.SimulationControlApi;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.session.Branches;
+import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
+import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -20,6 +28,9 @@ import java.util.concurrent.CompletableFuture;
  *
  * <ul>
  *   <li>{@code GET /link?at=90s&secrets=false}: see {@link SharedRun}
+ *   <li>{@code GET /link?by=NAME&hints=2} in an exercise: the same, with the answer up to now. With
+ *       {@code unsolved=true}, it has no answer
+ *   <li>{@code GET /input}: the scenario and the requests with which a page can repeat the branch
  *   <li>{@code POST /problems} and {@code POST /verdict} with a scenario: see {@link
  *       ScenarioReview}
  * </ul>
@@ -27,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 final class WorkerRoutes implements HttpHandler {
   private final SessionRoutes shared;
   private final Branches branches;
+  private final LessonPickerRoutes lessons;
   private final ScenarioParser parser;
   private final ScenarioReview review;
 
@@ -36,6 +48,7 @@ final class WorkerRoutes implements HttpHandler {
   WorkerRoutes(SessionWorld main, ScenarioParser parser) {
     this.shared = new SessionRoutes(main, "swarmsim");
     this.branches = main.branches();
+    this.lessons = new LessonPickerRoutes(branches, true);
     this.parser = parser;
     this.review = new ScenarioReview(parser);
   }
@@ -48,7 +61,12 @@ final class WorkerRoutes implements HttpHandler {
     }
     return switch (request.method() + " " + request.path()) {
       case "POST /scenario" -> open(request);
+      case "POST /lessons" -> lessons.handle(request);
       case "GET /link" -> link(request).thenApply(run -> json(run.json()));
+      case "GET /input" -> {
+        SessionWorld world = branches.select(request);
+        yield world.live().enter(stage -> json(input(world)));
+      }
       case "POST /problems" ->
           CompletableFuture.completedFuture(json(review.problems(request.body())));
       case "POST /verdict" ->
@@ -79,6 +97,21 @@ final class WorkerRoutes implements HttpHandler {
 
   private CompletableFuture<SharedRun> link(HttpRequest request) {
     SessionWorld world = branches.select(request);
+    if (world.live().exercise().isPresent()) {
+      String by = request.parameter("by").orElse("").strip();
+      int hints = Integer.parseInt(request.parameter("hints").orElse("0"));
+      ExercisePlay play = world.live().exercise().get();
+      Exercise given = play.exercise();
+      return world
+          .live()
+          .enter(
+              stage ->
+                  SharedRun.ofExercise(
+                      stage,
+                      request.flag("unsolved")
+                          ? given.unsolved()
+                          : given.answeredBy(play.answer(by, hints))));
+    }
     long atNanos = SimulationControlApi.duration(request.parameter("at").orElse(""));
     if (!world.hasInput() && sources.containsKey(world.header())) {
       return CompletableFuture.completedFuture(
@@ -89,6 +122,25 @@ final class WorkerRoutes implements HttpHandler {
         .thenApplyAsync(
             replay -> SharedRun.ofSession(replay, atNanos, request.flag("secrets"), parser),
             branches::runInBackground);
+  }
+
+  private Map<String, Object> input(SessionWorld world) {
+    var requests = new ArrayList<Object>();
+    for (SessionLine.Call call : world.requests()) {
+      requests.add(
+          new JsonObject()
+              .put("at", SessionFile.atNanos(call) / 1_000)
+              .put("nanos", Long.toString(SessionFile.atNanos(call)))
+              .put("path", call.request().path().substring(1))
+              .put("on", call.request().parameter("on").orElse(""))
+              .put("body", call.request().body())
+              .build());
+    }
+    return new JsonObject()
+        .put("scenario", sources.getOrDefault(world.header(), world.header().scenario()))
+        .put("at", Math.ceilDiv(world.cluster().nowNanos(), 1_000))
+        .put("requests", requests)
+        .build();
   }
 
   private static HttpResponse json(Object value) {

@@ -17,6 +17,7 @@ import picocli.CommandLine.Spec;
       "",
       "Teach quorum loss:",
       "  swarmsim demo quorum-loss  a lesson: two of three managers fail",
+      "  swarmsim lesson --all -o site  the course as a website",
       "  swarmsim serve  a swarm for your browser and for docker",
       "  swarmsim serve --orchestrator k8s  Kubernetes for your browser and kubectl",
       "Replay a failure:",

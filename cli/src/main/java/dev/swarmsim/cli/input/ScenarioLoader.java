@@ -17,16 +17,21 @@ import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds and reads scenario files. */
 public final class ScenarioLoader {
+  private static final Pattern LINK_IN_FILE =
+      Pattern.compile("(?s)\\A(?!.*scenario\"?: ).*\\.html#v=[0-9]");
+
   private final ScenarioParser reader;
   private final Consumer<String> warnings;
 
@@ -54,7 +59,7 @@ public final class ScenarioLoader {
     for (Path path : named) {
       if (Files.isDirectory(path)) {
         files.addAll(inDirectory(path));
-      } else if (Files.exists(path) || isBuiltIn(path)) {
+      } else if (Files.exists(path) || isBuiltIn(path) || isLink(path)) {
         files.add(path);
       } else {
         throw missing(path);
@@ -137,6 +142,9 @@ public final class ScenarioLoader {
 
   /** Like {@link #read}, for a command that records no run. */
   public ScenarioSpec readOfAnySize(Path file) throws ScenarioException {
+    if (isLink(file)) {
+      return reader.read(nameOf(file), linked(file.toString()));
+    }
     if (SessionDirectory.isSession(file)) {
       return reader.read(
           file.toString(), session(file).asScenario(reader, false, () -> false, warnings));
@@ -154,6 +162,12 @@ public final class ScenarioLoader {
         return reader.read(file);
       }
       byte[] bytes = FileLimit.ofScenario(file).read(file);
+      if (!isYaml(file)
+          && LINK_IN_FILE.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).find()) {
+        throw error(
+            "\"%1$s\" has links, and is no scenario\n  mark them with: swarmsim run EXERCISE --answers %1$s"
+                .formatted(file));
+      }
       Checksum.Seal seal = LockHeader.seal(bytes);
       if (seal == Checksum.Seal.BROKEN) {
         warnings.accept(
@@ -192,6 +206,23 @@ public final class ScenarioLoader {
     return !Files.exists(path)
         && (BuiltInScenarios.text(path.toString()).isPresent()
             || SwarmWithFaults.swarmFile(path).isPresent());
+  }
+
+  private static boolean isLink(Path path) {
+    return ScenarioLink.isLink(path.toString()) && !Files.exists(path);
+  }
+
+  /** Returns what a report calls a scenario's file; a link is too long for that. */
+  public static String nameOf(Path path) {
+    return isLink(path) ? "LINK" : path.toString();
+  }
+
+  private static String linked(String link) {
+    try {
+      return ScenarioLink.read(link).scenario();
+    } catch (IllegalArgumentException unreadable) {
+      throw error("cannot read the link: " + unreadable.getMessage());
+    }
   }
 
   private static List<Path> inDirectory(Path directory) {

@@ -170,6 +170,11 @@ final class WorldOptions {
       throw error("the lesson defines its cluster; omit --static-pods");
     }
     ScenarioSpec scenario = withStaticPods(withOrchestrator(scenario(reader)));
+    if (steps && scenario.exercise().isPresent()) {
+      throw error(
+          "an exercise has a clock of its own; serve without it, and choose \"Open a scenario\" in"
+              + " the page's menu");
+    }
     return Session.fresh(
         new SessionHeader(
             seed.orElseGet(scenario::seed),

@@ -10,14 +10,20 @@ import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.report.Outcome;
 import dev.swarmsim.cli.report.ReportFormat;
 import dev.swarmsim.cli.report.RunResults;
+import dev.swarmsim.cli.testing.answers.Marking;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Runs scenarios and reports whether their checks passed. */
 @picocli.CommandLine.Command(
@@ -31,6 +37,7 @@ import picocli.CommandLine.Parameters;
       "  swarmsim run quorum-loss --seed 7 -v  another seed, with the full log",
       "  swarmsim run scenarios/  run all, one line each",
       "  swarmsim run scenarios/ --format junit -o report.xml  write a report for CI",
+      "  swarmsim run exercise.yaml --answers links.txt  mark the answers of students",
       "  swarmsim run quorum-loss --record run1  record the run for replay",
       "  swarmsim run quorum-loss --columns  show the roles in Raft",
       "  swarmsim run quorum-loss --html run.html  write an HTML report",
@@ -42,8 +49,8 @@ public final class RunCommand extends CliCommand {
       arity = "1..*",
       paramLabel = "FILE|DIR",
       description =
-          "Scenario files or directories, or the names of built-in scenarios, such as quorum-loss"
-              + " or default-campaign.")
+          "Scenario files, directories or links, or the names of built-in scenarios, such as"
+              + " quorum-loss or default-campaign.")
   private List<Path> named;
 
   @Option(
@@ -77,6 +84,16 @@ public final class RunCommand extends CliCommand {
       description = "Also write the client history as self-contained HTML (one scenario only).")
   private Optional<Path> history = Optional.empty();
 
+  @Option(
+      names = "--answers",
+      paramLabel = "FILE|DIR",
+      description =
+          "Mark the links in this file or directory by the one exercise that you give, with a row"
+              + " for each. Exits with 1 unless all pass.")
+  private Optional<Path> answers = Optional.empty();
+
+  @Spec private CommandSpec given;
+
   @Mixin private RunRecordingOptions recording = new RunRecordingOptions();
 
   private final Simulator simulator;
@@ -88,8 +105,11 @@ public final class RunCommand extends CliCommand {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws ScenarioException {
     List<Path> files = ScenarioLoader.files(named);
+    if (answers.isPresent()) {
+      return mark(files, answers.get());
+    }
     if (files.size() > 1 && (columns || html.isPresent() || history.isPresent())) {
       throw new UserErrorException(
           ExitCode.USAGE, "--columns, --html and --history need a single scenario file");
@@ -119,6 +139,32 @@ public final class RunCommand extends CliCommand {
       sink.commit();
       reporting.annotate(RunResults.of(outcomes, Version.build()), this, context);
       return exitCode(outcomes);
+    }
+  }
+
+  private int mark(List<Path> files, Path links) throws ScenarioException {
+    for (OptionSpec option : given.commandLine().getParseResult().matchedOptions()) {
+      if (!option.inherited()
+          && !option.longestName().matches("--(answers|format|output|colou?r)")) {
+        throw new UserErrorException(
+            ExitCode.USAGE,
+            option.longestName() + " does not work with --answers; run a single link with it");
+      }
+    }
+    if (files.size() > 1 || reporting.format() == ReportFormat.JUNIT) {
+      throw new UserErrorException(
+          ExitCode.USAGE, "--answers needs a single exercise, and --format text or json");
+    }
+    ScenarioSpec scenario = new ScenarioLoader(simulator.reader()).read(files.getFirst());
+    if (scenario.exercise().isEmpty()) {
+      throw new UserErrorException(
+          ExitCode.USAGE,
+          "the scenario %s has no key \"exercise\", so it has no goals to mark answers by"
+              .formatted(scenario.name()));
+    }
+    try (var sink = reporting.open(this)) {
+      return new Marking(scenario, simulator.reader(), context, System::nanoTime)
+          .run(links, reporting.format() == ReportFormat.JSON, sink);
     }
   }
 

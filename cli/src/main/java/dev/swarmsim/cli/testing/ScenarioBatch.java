@@ -129,7 +129,7 @@ final class ScenarioBatch {
     try {
       scenario = loader.readForRun(file);
     } catch (ScenarioException invalid) {
-      return new Outcome.Invalid(file.toString(), invalid.problems());
+      return new Outcome.Invalid(ScenarioLoader.nameOf(file), invalid.problems());
     }
 
     var logLines = new ArrayList<RunLogLine>();
@@ -167,28 +167,30 @@ final class ScenarioBatch {
     printed.ifPresent(RunLog::end);
     tables.forEach(new TextReport(paint, lines)::table);
     // A failure that the scenario expects is explained only in the log and the HTML report.
-    boolean explains = !result.held() || printsLog || views.writesReport();
+    // The steps of an exercise are meant to break the cluster, so they explain no missed goal.
+    boolean explains =
+        scenario.exercise().isEmpty() && (!result.held() || printsLog || views.writesReport());
     List<FailureExplanation> explanations =
         explains && !context.interrupted().getAsBoolean()
             ? FailureExplainer.explain(scenario, options, result)
             : List.of();
     views.done(file, scenario, result, explanations);
     return new Outcome.Ran(
-        file.toString(),
+        ScenarioLoader.nameOf(file),
         result,
         RunVerdict.of(scenario, result),
         logLines,
-        followUp(file, result),
+        followUp(file, result, scenario.exercise().isEmpty()),
         wallNanos,
         explanations);
   }
 
-  private FollowUpCommands followUp(Path file, RunResult result) {
+  private FollowUpCommands followUp(Path file, RunResult result, boolean hasCause) {
     return new FollowUpCommands(
         ShellQuoting.quote(context.command()),
-        ShellQuoting.quote(file.toString()),
+        ShellQuoting.quote(ScenarioLoader.nameOf(file)),
         Seeds.format(result.seed()),
-        result.failure().isPresent(),
+        hasCause && result.failure().isPresent(),
         kept.get().map(Path::toString).map(ShellQuoting::quote));
   }
 }

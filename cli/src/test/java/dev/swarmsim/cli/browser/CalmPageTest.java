@@ -24,6 +24,11 @@ class CalmPageTest {
       "[...document.querySelectorAll('.machine')].map(card => card.getBoundingClientRect())"
           + ".map(({x, y, width}) => [x, y + scrollY, width].map(Math.round).join())";
 
+  /** Most of their buttons are in a menu that is closed. */
+  private static Object panels(Browser browser) {
+    return browser.eval("[...document.querySelectorAll('" + PANELS + "')].map(e => e.textContent)");
+  }
+
   static Stream<Browser.Screen> screens() {
     return Stream.of(Learner.DESKTOP, new Browser.Screen(1280, 720, false), Browser.PHONE);
   }
@@ -34,10 +39,11 @@ class CalmPageTest {
     try (var page = new ServedPage(THREE, SEED, screen)) {
       Browser browser = page.browser;
       // A paused cluster has its time controls, since nothing happens without Play.
-      assertEquals(List.of("Timeline"), texts(browser, PANELS));
+      assertEquals(List.of("Timeline"), panels(browser));
       browser.press("p");
       browser.await("!document.querySelector('.time-bar').checkVisibility()");
-      assertEquals(List.of(), texts(browser, PANELS + ", #logs, #terminal, #events"));
+      assertEquals(List.of(), panels(browser));
+      assertEquals(List.of(), texts(browser, "#logs, #terminal, #events"));
       browser.awaitText("#first-minute:not([hidden])", "The first minute");
       assertEquals(List.of(), browser.accessibilityFindings());
       browser.press("p");
@@ -48,7 +54,7 @@ class CalmPageTest {
       browser.await("page.player.recording.commands.length > 0");
       page.pass(1, 20);
       browser.awaitText(".visitors", "100 %");
-      assertEquals(List.of("Terminal", "Logs", "Timeline"), texts(browser, PANELS));
+      assertEquals(List.of("Terminal", "Raft logs", "Timeline"), panels(browser));
       assertEquals(cards, browser.eval(CARDS));
       browser.clickText("Crash m1");
       browser.awaitText("#invitation", "Watch the timers");
@@ -84,14 +90,16 @@ class CalmPageTest {
     try (var page = new ServedPage(THREE, SEED, Browser.WIDE)) {
       Browser browser = page.browser;
       page.createService(2);
-      browser.clickText("Logs");
+      browser.click("#view");
+      browser.clickText("Raft logs");
+      browser.click("#view");
       browser.clickText("Events");
       browser.click("#dismiss");
 
       browser.eval("delete document.documentElement.dataset.drawn; location.reload()");
       browser.await("document.documentElement?.dataset.drawn");
 
-      assertEquals(List.of("Timeline", "Events"), texts(browser, PANELS));
+      assertEquals(List.of("Timeline", "Events"), panels(browser));
       assertEquals(List.of(), texts(browser, "#logs, #invitation"));
       browser.click("#more");
       browser.clickText("Suggest what to try");

@@ -60,6 +60,7 @@ class ComparisonInBrowserTest {
           })\
           """);
 
+      browser.click("#view");
       browser.click("#kubernetes");
       browser.awaitText(".figures", "Kubernetes is catching up: ");
       browser.awaitText(".figures", "cannot change its routes without a quorum");

@@ -227,6 +227,7 @@ class DashboardTest {
 
       assertEquals(true, browser.eval("!document.querySelector('marquee')"));
       assertEquals(List.of(), browser.accessibilityFindings());
+      browser.click("#view");
       browser.clickText("Dashboard");
       browser.await("document.querySelector('.machine') && !document.querySelector('.tile')");
       assertEquals(List.of(), browser.problems());

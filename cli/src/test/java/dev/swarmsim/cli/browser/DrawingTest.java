@@ -72,6 +72,7 @@ class DrawingTest {
     try (var page = new ServedPage("managers: 1, workers: 2", SEED, Browser.WIDE)) {
       page.post("/docker", WEB);
       page.pass(1, 10);
+      page.browser.click("#view");
       page.browser.clickText("Events");
       page.post("/step", "{crash: w1}");
       page.pass(1, 2);

@@ -249,6 +249,7 @@ class LiveDiagramTest {
       page.createService(5);
       page.pass(1, 10);
 
+      browser.click("#view");
       browser.click("#kubernetes");
       browser.await("page.player.otherStage?.frame?.t === page.player.time");
       page.choose("w1", "Crash");

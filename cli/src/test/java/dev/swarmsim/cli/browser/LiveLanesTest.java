@@ -28,6 +28,7 @@ class LiveLanesTest {
       page.createService(2);
       assertEquals(false, browser.eval(LOADED));
 
+      browser.click("#view");
       browser.clickText("Lanes");
       browser.awaitText(".lanes text", "web.2");
       page.post("/step", "{crash: m1}");

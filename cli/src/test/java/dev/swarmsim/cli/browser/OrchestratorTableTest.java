@@ -182,6 +182,7 @@ class OrchestratorTableTest {
     try (var page = new ServedPage("managers: 3, workers: 2", SEED, Browser.PROJECTOR)) {
       Browser browser = page.browser;
       page.createService(5);
+      browser.click("#view");
       browser.click("#kubernetes");
       browser.await("page.player.otherStage?.frame?.t === page.player.time");
       page.choose("w1", "Crash");

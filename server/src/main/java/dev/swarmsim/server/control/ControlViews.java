@@ -3,6 +3,7 @@ package dev.swarmsim.server.control;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.server.live.LiveTask;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.page.LiveState;
 import dev.swarmsim.server.page.PageFiles;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
  *   <li>{@code GET /nodes}: the status of each node
  *   <li>{@code GET /explain?what=web.3}
  *   <li>{@code GET /reasons?of=service:web}: adds rows to the recording; see {@link DiagramReasons}
+ *   <li>{@code GET /task}: see {@link LiveTask}; an empty object if no scenario is played
  *   <li>{@code GET /shell}: see {@link TerminalRoutes}
  *   <li>{@code GET /metrics}: Prometheus metrics
  *   <li>{@code GET /kubernetes}: the phases and figures of the swarm's twin
@@ -74,6 +76,9 @@ final class ControlViews implements HttpHandler {
         String what = request.parameter("what").orElse("");
         yield world.enter(stage -> explain(stage, what));
       }
+      case "/task" ->
+          world.enter(
+              stage -> json(Json.compact(world.task().map(LiveTask::json).orElse(Map.of()))));
       case TerminalRoutes.PATH -> new TerminalRoutes(world).show(request);
       case "/reasons" -> world.enter(stage -> reasons(stage, request.parameter("of").orElse("")));
       case "/metrics" -> world.enter(this::metrics);
@@ -149,6 +154,10 @@ final class ControlViews implements HttpHandler {
   }
 
   private static HttpResponse explain(SimStage stage, String what) {
+    Optional<String> refusal = stage.commands().terminal().rules().refusalToExplain();
+    if (refusal.isPresent()) {
+      return text(409, refusal.get());
+    }
     try {
       return text(200, String.join("\n", stage.explainer().of(what)));
     } catch (NoSuchSubjectException unknown) {
@@ -157,6 +166,10 @@ final class ControlViews implements HttpHandler {
   }
 
   private HttpResponse reasons(SimStage stage, String subject) {
+    Optional<String> refusal = stage.commands().terminal().rules().refusalToExplain();
+    if (refusal.isPresent()) {
+      return text(409, refusal.get());
+    }
     new DiagramReasons(world.recorder(), stage.explainer()).write(subject);
     return text(200, "ok");
   }

@@ -8,9 +8,11 @@ import dev.swarmsim.server.page.DiagramFeed;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.simulator.lesson.Course;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
+import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.page.CoursePage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
@@ -29,6 +31,7 @@ public final class LessonPickerRoutes implements HttpHandler {
   public static final String PATH = "/lessons";
 
   private final Branches branches;
+  private final boolean takesFiles;
   private final ScenarioParser parser = Orchestrators.parser();
 
   /** The shipped lessons, read once for all sessions of a class. */
@@ -40,7 +43,17 @@ public final class LessonPickerRoutes implements HttpHandler {
   }
 
   public LessonPickerRoutes(Branches branches) {
+    this(branches, false);
+  }
+
+  /**
+   * Creates the routes.
+   *
+   * @param takesFiles whether a request may have a lesson's file as its body, in place of a name
+   */
+  public LessonPickerRoutes(Branches branches, boolean takesFiles) {
     this.branches = branches;
+    this.takesFiles = takesFiles;
   }
 
   @Override
@@ -55,11 +68,21 @@ public final class LessonPickerRoutes implements HttpHandler {
     return switch (request.method()) {
       case "GET" -> HttpResponse.json(200, Json.compact(listing(request.parameter("by"))));
       case "POST" ->
-          LessonLibrary.script(request.parameter("name").orElse(""), parser)
+          lesson(request)
               .map(lesson -> start(lesson, request.parameter("moves")))
               .orElseGet(() -> HttpResponse.text(404, "no such lesson; GET /lessons lists them\n"));
       default -> HttpResponse.text(404, "page not found\n");
     };
+  }
+
+  private Optional<LessonScript> lesson(HttpRequest request) {
+    try {
+      return takesFiles && !request.body().isEmpty()
+          ? Optional.of(LessonReader.read("the lesson", request.body(), parser))
+          : LessonLibrary.script(request.parameter("name").orElse(""), parser);
+    } catch (ScenarioException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
+    }
   }
 
   private static List<Map<String, Object>> listing(Optional<String> by) {

@@ -50,6 +50,7 @@ final class NewSwarmRoute implements HttpHandler {
             orchestrator(request),
             count(request, "managers", 1, MAX_MANAGERS),
             count(request, "workers", 0, MAX_WORKERS),
+            request.parameter("spare").isPresent() ? count(request, "spare", 0, MAX_MANAGERS) : 0,
             request.parameter("static-pods").orElse("false"));
     Branches branches = served.branches();
     branches.all().stream()
@@ -74,7 +75,7 @@ final class NewSwarmRoute implements HttpHandler {
   }
 
   private ScenarioSpec scenario(
-      OrchestratorProfile orchestrator, int managers, int workers, String staticPods) {
+      OrchestratorProfile orchestrator, int managers, int workers, int spare, String staticPods) {
     if (!staticPods.matches("true|false")) {
       throw new IllegalArgumentException(
           "\"static-pods\" must be true or false, not \"%s\"".formatted(staticPods));
@@ -84,8 +85,9 @@ final class NewSwarmRoute implements HttpHandler {
     try {
       return reader.read(
           label(orchestrator),
-          "{scenario: 1, name: new-swarm, seed: %s, cluster: {orchestrator: %s, managers: %s, workers: %s, static-pods: %s}}"
-              .formatted(served.header().seed(), orchestrator, managers, workers, staticPods));
+          "{scenario: 1, name: new-swarm, seed: %s, cluster: {orchestrator: %s, managers: %s, workers: %s, spare: %s, static-pods: %s}}"
+              .formatted(
+                  served.header().seed(), orchestrator, managers, workers, spare, staticPods));
     } catch (ScenarioException invalid) {
       throw new IllegalStateException("cannot read the scenario of a new swarm", invalid);
     }

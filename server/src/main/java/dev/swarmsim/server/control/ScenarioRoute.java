@@ -9,6 +9,7 @@ import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
@@ -109,13 +110,15 @@ final class ScenarioRoute implements HttpHandler {
               }
             });
     long firstNanos = played.steps().stream().mapToLong(Step::atNanos).min().orElse(0);
-    return HttpResponse.json(
-        200,
-        Json.compact(
-            new JsonObject()
-                .put("id", branch.id())
-                .put("notes", file.notes())
-                .put("firstStep", firstNanos / 1_000)
-                .build()));
+    JsonObject opened =
+        new JsonObject()
+            .put("id", branch.id())
+            .put("notes", file.notes())
+            .put("firstStep", firstNanos / 1_000);
+    played
+        .exercise()
+        .map(task -> task.answer().map(Exercise.Answer::untilNanos).orElse(task.startNanos()))
+        .ifPresent(nanos -> opened.put("exerciseAt", Math.ceilDiv(nanos, 1_000)));
+    return HttpResponse.json(200, Json.compact(opened.build()));
   }
 }

@@ -101,6 +101,11 @@ public final class SimulationControlApi implements HttpHandler {
     if (LessonSessions.handles(request)) {
       return new LessonMoves(world, reader).handle(request);
     }
+    if (world.exercise().isPresent()
+        && (request.path().matches("/(step|play|docker|kubectl)") || isTool(request.path()))) {
+      throw new IllegalArgumentException(
+          "an exercise takes only the lines of its terminal; type this there, or use POST /shell");
+    }
     if (request.method().equals("POST") && isTool(request.path())) {
       return tool(request.path().substring(1), request);
     }

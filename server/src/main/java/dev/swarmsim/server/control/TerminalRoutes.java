@@ -57,7 +57,10 @@ public final class TerminalRoutes {
     SimStage stage = both.flatMap(LessonStages::swarm).orElse(own);
     DiagramRecorder recorder = both.flatMap(LessonStages::swarmDrawing).orElse(world.recorder());
     var observer = new Observer(recorder, request.flag(LineOutcome.PARAMETER));
-    TerminalLine line = stage.commands().type(node, text, observer);
+    TerminalLine line =
+        world.exercise().isPresent()
+            ? world.exercise().get().type(node, text, observer)
+            : stage.commands().type(node, text, observer);
     request.parameter("id").ifPresent(line::identify);
     stage.runTo(stage.nowNanos());
     world.demand(

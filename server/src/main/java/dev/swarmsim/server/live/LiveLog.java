@@ -36,6 +36,10 @@ public final class LiveLog implements ClusterObserver {
     }
   }
 
+  void clear() {
+    last.clear();
+  }
+
   /** Returns the number of lines so far. */
   public long count() {
     return count;

@@ -1,5 +1,6 @@
 package dev.swarmsim.server.live;
 
+import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.StepSequence;
 import dev.swarmsim.simulator.compare.SwarmInput;
@@ -46,6 +47,7 @@ public final class LiveWorld implements AutoCloseable {
   private final LiveLog log;
   private final Optional<DiagramRecorder> recorder;
   private Optional<LessonPlay> lesson = Optional.empty();
+  private Optional<LiveTask> task = Optional.empty();
   private volatile Optional<LiveTwin> twin = Optional.empty();
   private long latestRequest;
   private Optional<StepSequence> playedSteps = Optional.empty();
@@ -190,6 +192,29 @@ public final class LiveWorld implements AutoCloseable {
   /** Returns the journal's number of the latest request. Call it on the world's thread. */
   public long latestRequest() {
     return latestRequest;
+  }
+
+  /**
+   * Schedules the steps of its scenario. An exercise runs to its start, and the recording and the
+   * log begin there, so that they do not give its cause away. Call it before {@link #start}.
+   */
+  public void playScenario() {
+    recorder.ifPresent(DiagramRecorder::keepScripts);
+    task = Optional.of(new LiveTask(stage));
+    if (exercise().isPresent()) {
+      recorder.ifPresent(DiagramRecorder::forgetPast);
+      log.clear();
+    }
+  }
+
+  /** Returns the task of the scenario that it plays. Use that on the world's thread. */
+  public Optional<LiveTask> task() {
+    return task;
+  }
+
+  /** Returns the exercise that it plays. Use that on the world's thread. */
+  public Optional<ExercisePlay> exercise() {
+    return task.flatMap(LiveTask::exercise);
   }
 
   /** Sets the lesson that is played on this world. */

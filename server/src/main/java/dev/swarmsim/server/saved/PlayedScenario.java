@@ -37,7 +37,8 @@ public record PlayedScenario(ScenarioSpec scenario, long beginsNanos, List<Strin
     if (steps.removeIf(step -> step.action() instanceof Action.Skip)) {
       notes.add("The page plays the time that the step skip leaves out.");
     }
-    long leadNanos = afterBoot ? bootLeadNanos(scenario) : 0;
+    // The times of an answer are those of a run.
+    long leadNanos = afterBoot && scenario.exercise().isEmpty() ? bootLeadNanos(scenario) : 0;
     boolean shifts = leadNanos > 0 && steps.stream().allMatch(step -> step.atNanos() >= leadNanos);
     if (shifts) {
       steps.replaceAll(step -> step.at(step.atNanos() - leadNanos));

@@ -10,6 +10,7 @@ import dev.swarmsim.server.observed.SecretValues;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.swarm.EngineCommands;
+import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.machine.CommandClient;
@@ -155,8 +156,12 @@ public final class SessionScenario implements Journal {
   }
 
   private SavedScenario save(ScenarioParser parser, boolean withSecrets, boolean rounds) {
+    if (world.live().exercise().isPresent()) {
+      return saveAnswer();
+    }
     pending.values().forEach(request -> request.accept(Optional.empty()));
-    noteSettings();
+    boolean keepsOpened = world.header().steps() && !rounds;
+    noteSettings(keepsOpened);
     var steps =
         new SessionSteps(
             history,
@@ -174,6 +179,9 @@ public final class SessionScenario implements Journal {
     notes.replaceAll(repeated::hideInNote);
     best.differences().forEach(difference -> notes.add("differs: " + difference));
     ScenarioSpec saved = best.scenario();
+    if (keepsOpened) {
+      saved = OpenedParts.addTo(saved, world.scenario(), history, parser, notes);
+    }
     if (rounds && best.passesWithoutFaults()) {
       notes.add("note: " + UNTESTED);
       // A run prints this text, and no comment.
@@ -225,6 +233,18 @@ public final class SessionScenario implements Journal {
         ScenarioWriter.write(saved, new ScenarioComments(head, Map.of()), Optional.empty()), notes);
   }
 
+  private SavedScenario saveAnswer() {
+    ExercisePlay play = world.live().exercise().orElseThrow();
+    var notes = new ArrayList<>(List.of("kept: all typed lines, with any secrets in them"));
+    if (hasClients) {
+      notes.add("left out: the requests of real clients; an answer has only the terminal's lines");
+    }
+    ScenarioSpec answered = world.scenario().with(play.exercise().answeredBy(play.answer("", 0)));
+    return new SavedScenario(
+        ScenarioWriter.write(answered, new ScenarioComments(notes, Map.of()), Optional.empty()),
+        notes);
+  }
+
   private List<String> privacyNotes(RepeatedValues repeated) {
     var notes = new ArrayList<String>();
     if (hasClients) {
@@ -258,7 +278,10 @@ public final class SessionScenario implements Journal {
     return notes;
   }
 
-  /** Like {@link #save}, but the times are not rounded, so that a run has the same events. */
+  /**
+   * Like {@link #save}, but the times are not rounded, so that a run has the same events. An opened
+   * scenario keeps its {@link OpenedParts}.
+   */
   public SavedScenario saveExactly(ScenarioParser parser, boolean withSecrets) {
     return save(parser, withSecrets, false);
   }
@@ -275,9 +298,13 @@ public final class SessionScenario implements Journal {
     return Collections.min(trials, Comparator.comparingInt(trial -> trial.differences().size()));
   }
 
-  private void noteSettings() {
+  private void noteSettings(boolean keepsOpened) {
     long nowNanos = history.nowNanos() - history.leadNanos();
-    if (world.header().steps()
+    boolean dropsOpened = world.header().steps() && !keepsOpened;
+    if (dropsOpened && !world.scenario().expect().claims().isEmpty()) {
+      omissions.add("the expectations of the opened scenario; these are what the session has seen");
+    }
+    if (dropsOpened
         && world.scenario().steps().stream().anyMatch(step -> step.atNanos() > nowNanos)) {
       omissions.add("the steps of the opened scenario that are still to come");
     }

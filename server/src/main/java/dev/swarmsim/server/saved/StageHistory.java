@@ -61,6 +61,9 @@ final class StageHistory implements ClusterObserver {
 
   final List<SessionInput> inputs = new ArrayList<>();
 
+  /** The steps that have begun, also those with a command. */
+  final List<FaultBegan> began = new ArrayList<>();
+
   // Each map has the first value and its changes.
   final NavigableMap<Long, String> leaders = new TreeMap<>();
   final NavigableMap<Long, Writes> writes = new TreeMap<>();
@@ -176,6 +179,7 @@ final class StageHistory implements ClusterObserver {
 
   @Override
   public void faultBegan(FaultBegan fault) {
+    began.add(fault);
     if (!(fault.action() instanceof Action.Command)) {
       add(Optional.of(fault.id()), fault.action(), fault.forNanos());
     }

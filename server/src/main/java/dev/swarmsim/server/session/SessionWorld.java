@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
@@ -87,9 +88,11 @@ public final class SessionWorld {
                 : seeded,
             header.beginsNanos());
     var live = new LiveWorld(stage, header.speed(), drawn, host);
-    live.allowTwin(scenario.but().seed(header.seed()).build());
+    if (!header.steps() || scenario.exercise().isEmpty()) {
+      live.allowTwin(scenario.but().seed(header.seed()).build());
+    }
     if (header.steps()) {
-      stage.scheduleScenario();
+      live.playScenario();
     }
     var world = new SessionWorld(header, scenario, stage, live, handlerFactory, journal);
     journal.began(world);
@@ -145,6 +148,21 @@ public final class SessionWorld {
   /** Returns whether a request has done more than move the clock. Call it on the world's thread. */
   public boolean hasInput() {
     return !input.isEmpty();
+  }
+
+  /**
+   * Returns the requests that have done more than move the clock. Call it on the world's thread.
+   *
+   * @throws IllegalArgumentException if there were too many to keep
+   */
+  public List<SessionLine.Call> requests() {
+    if (input.completeToNanos() != Long.MAX_VALUE) {
+      throw new IllegalArgumentException("the requests exceed 4 MiB");
+    }
+    return input.until(Long.MAX_VALUE).stream()
+        .filter(SessionLine.Call.class::isInstance)
+        .map(SessionLine.Call.class::cast)
+        .toList();
   }
 
   /** Pauses by a request, so that the recording reaches this time and replays the same speed. */

@@ -68,7 +68,24 @@ public final class Course {
               "You decide, and a run of the simulator gives the score.",
               List.of("keep-the-shop-up", "break-it")));
 
+  /** The names of the shipped scenarios that are exercises, from the easiest to the hardest. */
+  private static final List<String> EXERCISES =
+      List.of(
+          "repair-dead-managers-count",
+          "repair-lost-managers",
+          "repair-after-the-power-cut",
+          "repair-swarm-from-backup",
+          "repair-k8s-after-an-edit",
+          "repair-k8s-dead-member",
+          "repair-k8s-lost-quorum",
+          "repair-k8s-from-snapshot");
+
   private Course() {}
+
+  /** Returns the names of the shipped exercises, in teaching order. */
+  public static List<String> exercises() {
+    return EXERCISES;
+  }
 
   /** Returns the chapters in teaching order. */
   public static List<Chapter> chapters() {

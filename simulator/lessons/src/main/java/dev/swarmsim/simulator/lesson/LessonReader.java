@@ -118,7 +118,7 @@ public final class LessonReader {
                         step.get("goal").flatMap(DocumentValue::condition))),
         LessonActionReader.actions(step.get("then")),
         BeatReader.stops(step.get("stops")),
-        items(step, "score").flatMap(item -> criterion(item).stream()).toList(),
+        items(step, "score").flatMap(item -> item.criterion().stream()).toList(),
         BeatReader.beats(step.get("why")));
   }
 
@@ -180,20 +180,6 @@ public final class LessonReader {
         texts(item, "shows"),
         tested ? BeatReader.beats(item.get("why")) : List.of(),
         BeatReader.beats(item.get(tested ? "otherwise" : "why")));
-  }
-
-  private static Optional<ScriptStep.Criterion> criterion(DocumentValue item) {
-    if (!item.checkKeys("text", "if", "always")) {
-      return Optional.empty();
-    }
-    String text = required(item, "text");
-    boolean always = item.get("always").isPresent();
-    if (always == item.get("if").isPresent()) {
-      item.reject("a point needs either \"if\" or \"always\"");
-    }
-    return item.get(always ? "always" : "if")
-        .flatMap(DocumentValue::condition)
-        .map(condition -> new ScriptStep.Criterion(text, condition, always));
   }
 
   private static String required(DocumentValue mapping, String key) {

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.lesson;
 
 import dev.swarmsim.simulator.report.DiagramLayer;
+import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Expression;
 import dev.swarmsim.simulator.scenario.expression.Facts;
@@ -97,13 +98,6 @@ public record ScriptStep(
       return new LessonStep.Option(text, condition, shows, joined(why));
     }
   }
-
-  /**
-   * Something that earns a point.
-   *
-   * @param always whether the condition must hold after every event of the step, or only at its end
-   */
-  public record Criterion(String text, Condition condition, boolean always) {}
 
   /** Returns all conditions that the step waits for or tests. */
   public Stream<Condition> conditions() {

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.report;
 
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.scenario.Action;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,15 +48,27 @@ final class DiagramCommands {
   }
 
   Open started(long timeNanos, String node, String line) {
+    return started(timeNanos, node, line, false);
+  }
+
+  /**
+   * @param ofScenario whether the scenario has the command. No terminal has shown it then, so its
+   *     row also has the text for one
+   */
+  Open started(long timeNanos, String node, String line, boolean ofScenario) {
     var command = new Open(++count, timeNanos, node, line);
     committed.put(command, false);
     if (committed.size() > MAX_OPEN) {
       committed.remove(committed.keySet().iterator().next());
     }
+    String brief =
+        DiagramRows.shortened(Action.Command.firstLine(line), DiagramRows.MAX_LINE_LENGTH);
     rows.event(
         "command",
         command.number(),
-        List.of(node, DiagramRows.shortened(line, DiagramRows.MAX_LINE_LENGTH)));
+        ofScenario
+            ? List.of(node, brief, DiagramRows.shortened(line, maxOutputLength))
+            : List.of(node, brief));
     return command;
   }
 

@@ -57,6 +57,7 @@ public final class DiagramRecorder implements ClusterObserver {
   private Optional<FactReason> blocked = Optional.empty();
   private long lines;
   private boolean hidesErrors;
+  private boolean keepsScripts;
 
   /** The time of a hidden fault, until another step begins. Its log lines are left out too. */
   private OptionalLong hiddenAtNanos = OptionalLong.empty();
@@ -87,6 +88,17 @@ public final class DiagramRecorder implements ClusterObserver {
   /** Leaves out the rejected requests of clients, since an error may quote a value. */
   public void hideRejections() {
     hidesErrors = true;
+  }
+
+  /** Adds the whole text to the commands of steps, for the terminal of a page. */
+  public void keepScripts() {
+    keepsScripts = true;
+  }
+
+  /** Lets the recording begin now, with the present state. */
+  public void forgetPast() {
+    poll();
+    rows.forgetPast();
   }
 
   ObjectDrawing objects() {
@@ -260,11 +272,21 @@ public final class DiagramRecorder implements ClusterObserver {
   @Override
   public void faultBegan(FaultBegan fault) {
     rows.advanceTo(fault.timeNanos());
-    boolean hidden = fault.action() instanceof SiteFault && fault.id().equals(HIDDEN);
+    boolean hidden =
+        fault.action() instanceof SiteFault && (fault.id().equals(HIDDEN) || isHiddenCause(fault));
     hiddenAtNanos = hidden ? OptionalLong.of(fault.timeNanos()) : OptionalLong.empty();
     if (!hidden) {
       faults.began(fault);
     }
+  }
+
+  private boolean isHiddenCause(FaultBegan fault) {
+    return cluster
+        .setup()
+        .scenario()
+        .exercise()
+        .filter(task -> !task.cause().isEmpty() && fault.timeNanos() < task.startNanos())
+        .isPresent();
   }
 
   @Override
@@ -302,7 +324,8 @@ public final class DiagramRecorder implements ClusterObserver {
       faults.logged(line);
     }
     if (line.kind() == RunLogLine.Kind.COMMAND && !line.node().isEmpty()) {
-      commands.started(line.timeNanos(), line.node(), line.text());
+      commands.started(
+          line.timeNanos(), line.node(), line.text().replaceFirst("^shell ", ""), keepsScripts);
     }
     if (line.kind() != RunLogLine.Kind.OUTPUT && line.kind() != RunLogLine.Kind.LATE) {
       line(NodeStates.word(line.kind()), line.node(), line.text());

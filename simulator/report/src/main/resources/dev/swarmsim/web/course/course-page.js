@@ -4,8 +4,9 @@
 import {Player} from "../player/player.js";
 import {keepOffline} from "../site/offline.js";
 import {html, setChildren, toggleTheme} from "../ui/dom.js";
-import {SECOND} from "../ui/format.js";
-import {courseMap, lessonsOf, suggestedLesson} from "./map.js";
+import {SECOND, plural} from "../ui/format.js";
+import {store} from "../ui/stored.js";
+import {addressOf, courseMap, lessonsOf, suggestedLesson} from "./map.js";
 import {forgetProgress} from "./progress.js";
 import {courseReview} from "./review.js";
 
@@ -15,18 +16,19 @@ const SHOWCASE = 5 * SECOND;
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** @type {Runs & {course: Chapter[], live: boolean}} */
-const {course, steps, live} = JSON.parse(element("data").textContent ?? "");
+/** @type {Runs & {course: Chapter[], live: boolean, links: [label: string, href: string][]}} */
+const {course, steps, live, links} = JSON.parse(element("data").textContent ?? "");
 
 function draw() {
   const lessons = lessonsOf(course), next = suggestedLesson(course);
-  const label = next === lessons[0] ? "Start with the first minute" : `Continue: ${next?.title}`;
+  const label = next !== lessons[0] ? `Continue: ${next?.title}` : next.name === steps[0].name ? "Start with the first minute" : `Start: ${next.title}`;
+  const count = lessons.filter(({number}) => number).length;
   const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0);
   setChildren(element("start"),
-    next ? html("a", {class: "button primary", href: `${next.name}.html`}, label) : html("b", {}, "You have finished the course."),
-    html("small", {}, `${lessons.filter(({number}) => number).length} lessons, about ${minutes} minutes in all`),
+    next ? html("a", {class: "button primary", href: addressOf(next)}, label) : html("b", {}, "You have finished the course."),
+    count > 0 && html("small", {}, `${plural(count, "lesson")}, about ${minutes} minutes in all`),
     live && html("a", {class: "button", href: "live.html"}, "Or break a cluster your own way"));
-  setChildren(element("course"), courseMap(course, name => html("a", {href: `${name}.html`})), courseReview(course));
+  setChildren(element("course"), courseMap(course, lesson => html("a", {href: addressOf(lesson)})), courseReview(course));
 }
 
 /** Plays the last step of the recorded lesson once. */
@@ -41,9 +43,11 @@ function showcase() {
   player.playing = !still;
 }
 
+element("theme").before(html("nav", {}, links.map(([label, href]) => html("a", {href}, label))));
 element("theme").onclick = toggleTheme;
 element("forget").onclick = () => {
   for (const {name} of lessonsOf(course)) forgetProgress(name);
+  store("work", null);
   draw();
 };
 // The back button may restore this page as it was before a lesson.

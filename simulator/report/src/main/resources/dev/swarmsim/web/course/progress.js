@@ -1,4 +1,5 @@
 // How far a learner has come. It is kept in the browser's storage, or else until the page is closed.
+/** @import {Place} from "../lesson/recorded-lesson.js" */
 import {store, stored} from "../ui/stored.js";
 
 /**
@@ -44,4 +45,21 @@ export function saveProgress(name, progress) {
 /** @param {string} name */
 export function forgetProgress(name) {
   store(`lesson ${name}`, null);
+  store(`place ${name}`, null);
+}
+
+/**
+ * Returns where the learner has left a lesson.
+ *
+ * @param {string} name
+ * @returns {Place}
+ */
+export const placeIn = name => ({moves: [], ended: false, fingerprint: "", ...stored(`place ${name}`)});
+
+/**
+ * @param {string} name
+ * @param {Partial<Place>} change
+ */
+export function savePlace(name, change) {
+  store(`place ${name}`, {...placeIn(name), ...change});
 }

@@ -4,7 +4,7 @@
 /** @import {Remark, State} from "./state.js" */
 /** @import {Button, Scene, View} from "./lesson-panel.js" */
 /** @import {Answer} from "../course/progress.js" */
-import {progressOf, saveProgress} from "../course/progress.js";
+import {placeIn, progressOf, savePlace, saveProgress} from "../course/progress.js";
 import {LAYERS} from "../drawing/layers.js";
 import {SECOND} from "../ui/format.js";
 import {LessonPanel} from "./lesson-panel.js";
@@ -79,6 +79,8 @@ export class Director {
     if (state.name !== before?.name || state.number !== before.number) this.restartStep();
     if (!untouched || (state.task && !isWaiting(state))) this.#read.beats = state.beats.length;
     if (isWaiting(state)) this.#read.stops = this.#read.outcome = 0;
+    const {name, number, chosen, guessed, phase} = state;
+    savePlace(name, {moves: [...placeIn(name).moves.slice(0, number - 1), {chosen, guessed, solved: !isWaiting(state)}], ended: phase === "end"});
     this.#draw();
   }
 

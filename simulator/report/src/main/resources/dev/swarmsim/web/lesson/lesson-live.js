@@ -4,6 +4,7 @@
 /** @import {State} from "./state.js" */
 /** @import {Button} from "./lesson-panel.js" */
 import {lessonAfter} from "../course/map.js";
+import {savePlace} from "../course/progress.js";
 import {host} from "../live/host.js";
 import {Director} from "./director.js";
 import {LessonPicker} from "./lesson-picker.js";
@@ -116,7 +117,9 @@ class LiveLesson {
    * @param {number} [index]
    */
   async #move(move, index) {
+    if (move === "share") return host.openLesson?.(this.#state?.name ?? "", "#share");
     if (move === "pick") return this.#picker.open();
+    if (move === `start ${this.#state?.name}`) savePlace(move.slice("start ".length), {moves: []});
     if (move.startsWith("start ")) return this.#picker.start(move.slice("start ".length));
     if (this.#rewinding) return;
     if (REWINDS.includes(move)) await this.#rewind(move); else await this.#send(move, index);
@@ -143,6 +146,7 @@ class LiveLesson {
     return [
       ...again ? [{move: `start ${name}`, label: "Try again", primary: true}] : [],
       ...next ? [{move: `start ${next.name}`, label: `Next: ${next.title}`, primary: !again}] : [],
+      ...host.openLesson ? [{move: "share", label: "Share your result"}] : [],
       {move: "pick", label: "All lessons"},
     ];
   }

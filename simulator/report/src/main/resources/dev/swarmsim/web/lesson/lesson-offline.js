@@ -4,7 +4,8 @@
 /** @import {Button} from "./lesson-panel.js" */
 /** @import {Runs} from "./recorded-lesson.js" */
 /** @import {Remark, State} from "./state.js" */
-import {lessonAfter} from "../course/map.js";
+import {addressOf, lessonAfter} from "../course/map.js";
+import {placeIn, progressOf, savePlace} from "../course/progress.js";
 import {factsOf} from "../model/facts.js";
 import {Player, titleOf} from "../player/player.js";
 import {LiveHandover} from "../site/handover.js";
@@ -14,13 +15,16 @@ import {openMenu} from "../ui/menu.js";
 import {Director} from "./director.js";
 import {MENU_ITEMS, nameOf} from "./lesson-panel.js";
 import {RecordedLesson} from "./recorded-lesson.js";
+import {shareResult, showResult} from "./result-link.js";
 
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** @type {Runs & {course: Chapter[], live: boolean}} */
+/** @type {Runs & {course: Chapter[], live: boolean, source: string}} */
 const data = JSON.parse(element("data").textContent ?? "");
 const lesson = new RecordedLesson(data);
+lesson.restore(placeIn(lesson.state.name));
+savePlace(lesson.state.name, {fingerprint: lesson.fingerprint});
 const player = new Player(element("player"));
 
 /** @type {Remark | undefined} */
@@ -35,7 +39,7 @@ const director = new Director(player, element("panel"), {
   endButtons,
 });
 
-const handover = data.live ? new LiveHandover(() => [lesson.state.name, lesson.moves, director.position]) : null;
+const handover = data.live ? new LiveHandover(() => [data.source, lesson.moves, director.position]) : null;
 
 /** @param {number} number */
 function enter(number) {
@@ -63,12 +67,30 @@ const MOVES = {
  * @param {number} index
  */
 function move(name, index = -1) {
+  if (name === "share") return share();
   mistake = undefined;
   MOVES[name]?.(index, lesson.state);
   director.followPresent();
   const {state} = lesson;
   player.load(lesson.recording(), {at: state.phase === "result" ? state.acted - 1 : Infinity, beside: /** @type {any} */ (lesson.recording("besideParts"))});
   draw();
+}
+
+function share() {
+  const {name} = lesson.state, {answers} = progressOf(name);
+  shareResult(lesson, placeIn(name).moves.map((made, index) => {
+    const first = lesson.steps[index].options.indexOf(answers[index + 1]?.guessed);
+    return {...made, guessed: first < 0 ? made.guessed : first};
+  }));
+}
+
+/** The running lesson sends its learner here with #share, since only this page knows the recorded runs. */
+function openLink() {
+  const fragment = location.hash.slice(1);
+  if (fragment.startsWith("lesson=")) showResult(data, fragment);
+  if (fragment !== "share") return;
+  history.replaceState(null, "", location.pathname);
+  if (lesson.state.phase === "end") share();
 }
 
 function draw() {
@@ -83,9 +105,10 @@ function endButtons({name, points, maxPoints}) {
   const next = lessonAfter(data.course, name), again = points < lesson.bestPoints;
   return [
     ...again ? [{move: "restart", label: "Try again", primary: true}] : [],
-    ...next ? [{move: "following", label: `Next: ${next.title}`, href: `${next.name}.html`, primary: !again}] : [],
+    ...next ? [{move: "following", label: `Next: ${next.title}`, href: addressOf(next), primary: !again}] : [],
     ...lesson.latestChoice && !maxPoints ? [{move: "rechoose", label: "Try another choice"}] : [],
-    ...data.course.length ? [{move: "pick", label: "All lessons", href: "index.html"}] : again ? [] : [{move: "restart", label: "Start again"}],
+    {move: "share", label: "Share your result"},
+    ...again ? [] : [{move: "restart", label: "Start again"}],
   ];
 }
 
@@ -121,3 +144,5 @@ element("theme").onclick = toggleTheme;
 if (handover) element("theme").before(handover.button);
 if (data.course.length) element("theme").before(html("a", {class: "button", href: "index.html"}, "All lessons"));
 move("");
+addEventListener("hashchange", openLink);
+openLink();

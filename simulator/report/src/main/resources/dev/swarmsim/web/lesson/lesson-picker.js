@@ -5,6 +5,7 @@
 import {courseMap} from "../course/map.js";
 import {progressOf} from "../course/progress.js";
 import {courseReview} from "../course/review.js";
+import {host} from "../live/host.js";
 import {differs, html, setChildren, setText} from "../ui/dom.js";
 
 export class LessonPicker {
@@ -43,14 +44,15 @@ export class LessonPicker {
     if (!ok) return offer.remove();
     this.chapters = JSON.parse(text);
     document.body.append(this.#dialog);
-    this.#page.header?.append(html("button", {type: "button", onclick: () => this.open()}, "Lessons"));
+    // On a site, the logo leads to the course.
+    if (!host.openLesson) this.#page.header?.append(html("button", {type: "button", onclick: () => this.open()}, "Lessons"));
   }
 
   open() {
     setChildren(this.#dialog,
       html("header", {}, html("h2", {}, "Guess first, then do it, then see why"),
         html("button", {type: "button", onclick: () => this.#dialog.close()}, "Close")),
-      courseMap(this.chapters, name => html("button", {type: "button", onclick: () => this.start(name)})),
+      courseMap(this.chapters, ({name}) => html("button", {type: "button", onclick: () => this.start(name)})),
       courseReview(this.chapters));
     this.#dialog.showModal();
   }
@@ -58,6 +60,7 @@ export class LessonPicker {
   /** @param {string} name */
   async start(name) {
     this.#dialog.close();
+    if (host.openLesson) return host.openLesson(name);
     const page = this.#page, previous = page.branch;
     page.notify("Opening the lesson…", true);
     // The server closes the previous lesson's branch, which must not be in view then.

@@ -15,6 +15,14 @@
  * @typedef {{steps: Step[], paths: number[][], remember: string[]}} Runs
  */
 
+/** @typedef {{chosen: number, guessed: number, solved: boolean}} Move */
+
+/**
+ * Where a learner is. The fingerprint is that of the lesson in which the moves were made.
+ *
+ * @typedef {{moves: Move[], ended: boolean, fingerprint: string}} Place
+ */
+
 export class RecordedLesson {
   #paths;
   #remember;
@@ -22,7 +30,7 @@ export class RecordedLesson {
   /**
    * The learner's moves, for each step so far.
    *
-   * @type {{chosen: number, guessed: number, solved: boolean}[]}
+   * @type {Move[]}
    */
   #moves = [];
   #ended = false;
@@ -31,7 +39,34 @@ export class RecordedLesson {
   constructor({steps, paths, remember}) {
     this.#paths = paths.map(path => path.map(index => steps[index]));
     this.#remember = remember;
+    // Moves are indexes, which mean something else once a step or an option has moved.
+    const texts = JSON.stringify(steps.map(({number, choices, options}) => [number, choices, options]));
+    this.fingerprint = ([...texts].reduce((hash, sign) => Math.imul(hash, 31) + sign.charCodeAt(0) | 0, 0) >>> 0).toString(16).padStart(8, "0");
     this.enter(1);
+  }
+
+  /**
+   * Repeats the moves of an earlier visit or of a link, and returns whether they fit. If not, the lesson is at its start.
+   *
+   * @param {Place} place
+   */
+  restore({moves, ended, fingerprint}) {
+    /** @type {(index: number, among: string[], open: boolean) => boolean} */
+    const isOption = (index, among, open) => among.length ? index in among || open && index === -1 : index === -1;
+    this.enter(1);
+    const fits = fingerprint === this.fingerprint && Array.isArray(moves) && moves.length > 0 && moves.every((move, index) => {
+      const open = !ended && index === moves.length - 1, step = this.#path[index];
+      if (!step || !isOption(move?.chosen, step.choices, open)) return false;
+      this.#moves[index] = {chosen: move.chosen, guessed: move.guessed, solved: !!move.solved || !open};
+      return isOption(move.guessed, this.#path[index].options, open);
+    }) && (!ended || moves.length === this.#path.length);
+    if (fits) this.#ended = !!ended; else this.enter(1);
+    return fits;
+  }
+
+  /** The steps of the run that the choices lead to. */
+  get steps() {
+    return this.#path;
   }
 
   /** The highest score of any run. */

@@ -43,7 +43,7 @@ export class Actions {
   }
 
   /** @type {Menu["step"]} */
-  #step = (label, hint, step) => ({label, hint, both: !step.includes("process:"), run: () => this.#page.step(`{${step}}`)});
+  #step = (label, hint, step) => ({label, hint, fault: step.split(":")[0], both: !step.includes("process:"), run: () => this.#page.step(`{${step}}`)});
 
   /** @type {Menu} */
   #menu = {
@@ -80,7 +80,7 @@ export class Actions {
       ...faults,
       up && step("Pause", words.paused, `pause: ${name}`),
       up && !machine.cutOff && count > 1 && step("Cut off", "from all other nodes", `isolate: ${name}`),
-      up && count > 2 && {label: "Partition…", hint: "choose its side", both: true, run: () => this.#page.partition.begin(machine.name)},
+      up && count > 2 && {label: "Partition…", hint: "choose its side", fault: "isolate", both: true, run: () => this.#page.partition.begin(machine.name)},
       this.#heal(),
       member?.running && member.role !== "leader" && step("Time out now", "it starts an election", `time-out: ${name}`),
       ...orchestrator.drainItems([machine], this.#menu),

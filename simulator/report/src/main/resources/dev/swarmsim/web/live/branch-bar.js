@@ -1,6 +1,7 @@
 // The controls for branches: tabs in the header, and buttons beside the timeline.
 import {differs, html, setChildren} from "../ui/dom.js";
 import {clockText} from "../ui/format.js";
+import {host} from "./host.js";
 
 const button = (label, onclick, attributes = {}) => html("button", {type: "button", onclick, ...attributes}, label);
 
@@ -12,7 +13,7 @@ export function installBranchBar(page) {
   player.onFrame(() => {
     now.toggleAttribute("hidden", player.following);
     fork.classList.toggle("primary", !player.following && !("lesson" in document.body.dataset));
-    const {branches} = player.feed.state;
+    const branches = player.feed.state.branches.filter(({id}) => id !== 1 || !host.hidesMain);
     const lesson = page.panel.hasChildNodes();
     if (!differs(tabs, branches, page.branch, player.other?.branch, lesson)) return;
     const focused = [...tabs.children].indexOf(document.activeElement);
@@ -36,12 +37,12 @@ function exit(page, branches) {
 
 function controls(page, branches) {
   const compared = !page.isSplit && page.player.other?.branch;
-  const tab = ({id, label, parent, at}) => button(label, () => page.showBranch(id),
+  const tab = ({id, label, parent, at}) => button(host.hidesMain && label.startsWith("Scenario ") ? "Original" : label, () => page.showBranch(id),
     {"aria-pressed": String(id === page.branch), title: parent > 0 && `Branched at ${clockText(at)}`});
   const compare = ({id, label}) => button(`Compare with ${label}`, () => page.compare(id === compared ? null : id), {"aria-pressed": String(id === compared)});
   const actions = [
     ...relatives(page, branches).filter(({id}) => id !== page.branch).map(compare),
-    page.branch !== 1 && button("Close branch", () => page.closeBranches([page.branch])),
+    page.branch !== 1 && (!host.hidesMain || page.branch !== branches[0].id) && button("Close branch", () => page.closeBranches([page.branch])),
   ].filter(Boolean);
   return [...branches.map(tab), actions.length > 0 && html("span", {"aria-hidden": "true"}, "·"), ...actions];
 }

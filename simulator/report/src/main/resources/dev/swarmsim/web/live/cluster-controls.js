@@ -34,7 +34,7 @@ export function installClusterControls(page) {
   element("more").onclick = () => {
     const frame = /** @type {Frame} */ (page.player.stage.frame), {addManager, clients} = frame.orchestrator;
     const items = [
-      addManager && {label: "Add a manager", run: () => addManager(frame, {run: (machine, line) => page.run(clients[0].program, machine, line), notify: text => page.notify(text)})},
+      addManager && !page.task.isExercise && {label: "Add a manager", run: () => addManager(frame, {run: (machine, line) => page.run(clients[0].program, machine, line), notify: text => page.notify(text)})},
       host.startsClusters && {label: "Start over…", hint: "another size or orchestrator", run() {
         choice.selectedIndex = Math.max(0, ORCHESTRATORS.indexOf(frame.orchestrator));
         nameManagers();
@@ -42,8 +42,9 @@ export function installClusterControls(page) {
       }},
       host.startsClusters && {label: "Save as scenario…", hint: "to run, fuzz or shrink it", run: () => saveScenario(page)},
       host.startsClusters && {label: "Open a scenario…", hint: "as a new branch", run: () => openScenario(page)},
+      ...host.menuItems,
       {label: "Light or dark", run: toggleTheme},
-      element("invitation").hidden && !page.panel?.hasChildNodes() && {label: "Suggest what to try", run: () => page.panels.choose("invitation", true)},
+      element("invitation").hidden && !page.task.isExercise && !page.panel?.hasChildNodes() && {label: "Suggest what to try", run: () => page.panels.choose("invitation", true)},
     ];
     openMenu(element("more"), /** @type {any} */ ({title: "More", items: items.filter(Boolean)}));
   };

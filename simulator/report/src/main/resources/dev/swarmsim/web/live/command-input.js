@@ -56,10 +56,10 @@ export class CommandInput {
   }
 
   /** @param {Frame} frame */
-  show(frame) {
+  show(frame, takesFaults = true) {
     this.#frame = frame;
     const {command, machine} = frame.orchestrator.examples;
-    this.element.placeholder = [command && this.#withProgram(command), `crash ${machine}`].filter(Boolean).join(", ");
+    this.element.placeholder = [command && this.#withProgram(command), takesFaults && `crash ${machine}`].filter(Boolean).join(", ");
     this.#draw();
   }
 

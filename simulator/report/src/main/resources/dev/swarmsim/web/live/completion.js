@@ -23,7 +23,7 @@ function nextWords(words, state) {
   if (first === "ssh") return words.length > 1 ? nextWords(words.slice(2), state) : machines.map(({name}) => name);
   if (first === "systemctl") return words.length > 1 ? [] : ["restart", "start", "status", "stop"];
   const units = machines.flatMap(machine => machine.units);
-  if (first === "explain") return ["elections", ...[...workloads, ...units].map(({name}) => name)];
+  if (first === "explain") return ["quorum", "elections", ...[...workloads, ...units].map(({name}) => name)];
   if (!FAULTS.includes(first)) return [];
   const targets = ["die", "unhealthy", "hang"].includes(first) ? [...workloads, ...units] : [...machines, {name: "leader"}, ...first === "kill" ? units : []];
   return targets.map(({name}) => name);

@@ -24,6 +24,23 @@ export const host = {
     return {status: Number(response.headers.get("X-Status") ?? response.status), text: await response.text()};
   },
 
+  /** Whether the user has not asked for the main cluster, as with a link. */
+  hidesMain: false,
+
+  /**
+   * Opens a lesson's own page, where there is one.
+   *
+   * @type {((name: string, fragment?: string) => void) | null}
+   */
+  openLesson: null,
+
+  /**
+   * Further items for the menu "More".
+   *
+   * @type {{label: string, hint: string, run: () => unknown}[]}
+   */
+  menuItems: [],
+
   /** The branch that the page shows first. */
   firstBranch: Number(new URLSearchParams(location.search).get("view")) || 1,
 

@@ -26,16 +26,12 @@ const inject = (page, fault, name) => page.step(`{${fault}: ${/^[a-z][\w.-]*$/i.
  * @param {string[]} lines
  */
 async function type(page, node, lines) {
-  const path = `shell?on=${encodeURIComponent(node)}`;
   let world;
   for (const line of lines) {
-    if (world && (page.state.world !== world || !page.player.following) || !await page.beginAction()) return;
-    world = page.state.world;
+    if (world && (page.state.world !== world || !page.player.following)) return;
     page.panels.open("terminal");
-    const {ok, text} = await page.terminal.execute(`${node}$ ${line}`, running => {
-      running.interrupt = () => page.post(path, "^C");
-      return page.post(path, line);
-    });
+    const {ok, text} = await page.terminal.type(line, node);
+    world ??= page.state.world;
     if (!ok || JSON.parse(text).exit) return;
   }
 }

@@ -12,6 +12,7 @@ import {host} from "./host.js";
 import {LivePlayer} from "./live-player.js";
 import {Panels} from "./panels.js";
 import {PartitionPicker} from "./partition-picker.js";
+import {TaskPanel} from "./task-panel.js";
 import {Terminal} from "./terminal.js";
 
 const MAIN = 1;
@@ -26,7 +27,10 @@ export class LivePage {
   player = new LivePlayer(document.getElementById("player"), text => this.notify(text));
   terminal = new Terminal(() => this.#connect(), path => this.get(path), () => this.player.draw());
   partition = new PartitionPicker(this);
+  task = new TaskPanel(this);
   panels = new Panels(this);
+  /** Called when the user's input has been sent to the branch in view. */
+  onInput = () => {};
   #fastForward = new FastForward(this.player, this.terminal);
   #listeners = [];
   #requested = null;
@@ -37,7 +41,12 @@ export class LivePage {
     const {player} = this;
     player.onFrame(frame => {
       this.terminal.show(player.feed.state.world);
-      this.terminal.draw(frame, player.feed.speed === 0);
+      this.terminal.draw(frame, player.feed.speed === 0, !this.task.isExercise);
+    });
+    this.#listeners.push(() => {
+      this.terminal.show(player.feed.state.world);
+      this.terminal.showScripted(player.recording.commands);
+      this.task.refresh();
     });
     player.stage.dashboard.panel.explain = async ({name, units: [unit]}, {orchestrator}) => {
       if (!player.following) return "The explanation describes only the present. Return to now to see it.";
@@ -80,7 +89,8 @@ export class LivePage {
     const {frame} = this.player.stage;
     const open = (facts, items, note) => openMenu(anchor, {title: titleOf(target, this.player.stage.frame), facts: facts.map(withTerms), items, note});
     const past = !this.player.following && !("lesson" in document.body.dataset);
-    open(factsOf(frame, target), new Actions(this, frame).itemsFor(target, open), past && "This is the past. An action starts a new branch.");
+    const allowed = ({fault}) => !fault || !this.task.isExercise || this.task.task.faults.includes(fault) && !this.task.task.gone.includes(target.name);
+    open(factsOf(frame, target), new Actions(this, frame).itemsFor(target, open).filter(allowed), past && "This is the past. An action starts a new branch.");
   }
 
   /** In the split view, a click on a machine or link of either side acts on both. */
@@ -98,11 +108,15 @@ export class LivePage {
   async beginAction() {
     if (!this.player.following && !("lesson" in document.body.dataset) && !await this.fork()) return false;
     this.player.returnToNow();
+    if (this.task.isExercise && this.player.feed.speed === 0) await this.player.resume();
     this.#fastForward.arm();
+    setTimeout(() => this.onInput());
     return true;
   }
 
+  /** An exercise takes all input as lines of the terminal, which make up its answer. */
   async step(text) {
+    if (this.task.isExercise) return this.terminal.type(faultArguments(text));
     if (!await this.beginAction()) return NOT_SENT;
     const {feed} = this.player, reply = await feed.post("step", text);
     this.terminal.print(this.#describe(text), "", reply.ok ? "" : reply.text);
@@ -120,13 +134,27 @@ export class LivePage {
   /** Prepares for a line of the terminal, whose later requests must reach the same branch. */
   async #connect() {
     if (!await this.beginAction()) return null;
-    const {branch} = this;
     requestAnimationFrame(() => this.player.draw());
-    return (method, path, body) => request(method, path, branch, body);
+    return this.#connection(this.branch);
+  }
+
+  #connection(branch) {
+    return (method, path, body) => {
+      // Ctrl-C and a saved file are input too.
+      if (method === "POST") setTimeout(() => this.onInput());
+      return request(method, path, branch, body);
+    };
+  }
+
+  /** Sends a request of earlier work again; see Terminal.repeat. */
+  repeat(input, branch) {
+    const {path, on, body} = input, typed = path === "step" ? this.#describe(body) : `${on}$ ${path === "shell" ? "" : path + " "}${body.trimEnd()}`;
+    return this.terminal.repeat(typed, input, this.#connection(branch));
   }
 
   /** Runs a command of a client. */
   async run(program, node, line) {
+    if (this.task.isExercise) return this.terminal.type(`${program} ${line}`, node);
     if (!await this.beginAction()) return NOT_SENT;
     const reply = this.terminal.execute(`${node}$ ${program} ${line}`, () => this.post(`${program}?on=${encodeURIComponent(node)}`, line));
     this.player.draw();
@@ -183,7 +211,7 @@ export class LivePage {
 
   async closeBranches(ids) {
     this.compare(null);
-    await this.showBranch(MAIN);
+    await this.showBranch(host.hidesMain && this.state.branches.find(({id}) => id !== MAIN && !ids.includes(id))?.id || MAIN);
     for (const id of ids) {
       const {ok, text} = await request("DELETE", "branches", id);
       if (!ok) this.notify(text);

@@ -10,7 +10,7 @@ import {store, stored} from "../ui/stored.js";
 /** @type {[Panel, string, string][]} */
 const BUTTONS = [
   ["terminal", "Terminal", "Type commands and faults (/)"],
-  ["logs", "Logs", "The changes that each member of the Raft group has stored"],
+  ["logs", "Raft logs", "The changes that each member of the Raft group has stored"],
   ["timeline", "Timeline", "Pause, step, and go back in time"],
   ["events", "Events", "What has happened, in sentences"],
 ];
@@ -23,6 +23,12 @@ export class Panels {
   #logs = new LogGrid();
   /** @type {Partial<Record<Panel, boolean>>} */
   #chosen = {...stored("panels")};
+  /**
+   * Only the choices of this visit count in an exercise, which cannot be solved without the terminal.
+   *
+   * @type {Partial<Record<Panel, boolean>>}
+   */
+  #chosenNow = {};
   /** @type {Partial<Record<Panel, boolean>>} */
   #shown = {};
   /** @type {Map<Panel, HTMLElement>} */
@@ -34,7 +40,15 @@ export class Panels {
   /** @param {LivePage} page */
   constructor(page) {
     this.#page = page;
-    element("views").append(...this.#buttons.values(), page.player.tools);
+    const [terminal, ...others] = this.#buttons.values(), list = element("view-list");
+    element("views").prepend(terminal);
+    list.append(...others, page.player.tools);
+    list.onclick = () => list.hidePopover();
+    list.addEventListener("beforetoggle", () => {
+      const {bottom, right} = element("view").getBoundingClientRect();
+      list.style.setProperty("--top", `${bottom + 4}px`);
+      list.style.setProperty("--right", `max(8px, min(100vw - ${right}px, 100vw - 298px))`);
+    });
     element("logs").append(this.#logs.element);
     new ResizeObserver(() => requestAnimationFrame(() => {
       this.#logged = null;
@@ -51,7 +65,7 @@ export class Panels {
    */
   choose(panel, shown) {
     store("panels", {...stored("panels"), [panel]: shown});
-    this.#chosen[panel] = shown;
+    this.#chosen[panel] = this.#chosenNow[panel] = shown;
     this.#draw();
   }
 
@@ -61,22 +75,24 @@ export class Panels {
    * @param {Panel} panel
    */
   open(panel) {
-    this.#chosen[panel] = true;
+    this.#chosen[panel] = this.#chosenNow[panel] = true;
     this.#draw();
   }
 
   #draw() {
-    const {player, terminal, panel} = this.#page, {frame, showsDashboard} = player.stage, lesson = !!panel?.hasChildNodes();
+    const {player, terminal, panel, task} = this.#page, {frame, showsDashboard} = player.stage, lesson = !!panel?.hasChildNodes();
     if (!frame) return;
     const {recording, feed, following, other} = /** @type {any} */ (player);
     const shown = this.#shown = lesson ? {terminal: true} : {
       // The suggestions and the logs teach Raft, and a large cluster needs their room.
-      invitation: !showsDashboard || !frame.workloads.length,
+      invitation: !task.task && (!showsDashboard || !frame.workloads.length),
       terminal: terminal.hasOutput,
-      logs: !showsDashboard && !player.split && recording.namedIndexes.length > 0,
+      // Once the user types, the terminal needs that room.
+      logs: !task.task && !terminal.hasTyped && !showsDashboard && !player.split && recording.namedIndexes.length > 0,
       timeline: recording.faults.length > 0 || feed.speed === 0 || !following || !!other,
-      ...this.#chosen,
+      ...task.isExercise ? {terminal: true, timeline: true, ...this.#chosenNow, invitation: false} : this.#chosen,
     };
+    document.body.classList.toggle("typing", !!shown.terminal && (terminal.hasTyped || !!task.task || !!this.#shown.events));
     if (differs(element("tray"), shown, lesson)) this.#arrange(lesson);
     if (element("logs").hidden || frame.machines === this.#logged) return;
     this.#logged = frame.machines;

@@ -7,7 +7,7 @@ export function installSplitView(page) {
   const {player} = page;
   /** @type {HTMLElement} */
   const button = html("button", {id: "kubernetes", title: "Run Kubernetes beside this swarm, with the same commands and faults",
-    onclick: () => page.split(!page.isSplit)}, "Kubernetes");
+    onclick: () => page.split(!page.isSplit)}, "Compare with Kubernetes");
   player.tools.append(button);
   let said = 0, warned = 0;
   player.onFrame(() => {

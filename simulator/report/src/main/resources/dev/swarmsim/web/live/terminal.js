@@ -1,5 +1,5 @@
 // The terminal: sends each line to the shell of a machine, and shows its output. Each world has its own.
-/** @import {Frame} from "../model/types.js" */
+/** @import {Command, Frame} from "../model/types.js" */
 import {ensure} from "../model/recording.js";
 import {outputView} from "../ui/docker-output.js";
 import {differs, html, setChildren, setText} from "../ui/dom.js";
@@ -29,7 +29,7 @@ const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
 export class Terminal {
   /** @type {CommandInput} */
-  #line = new CommandInput(text => this.#type(text), () => this.#interrupt());
+  #line = new CommandInput(text => this.type(text), () => this.#interrupt());
   input = this.#line.element;
   #node = /** @type {HTMLSelectElement} */ (element("docker-node"));
   #output = element("output");
@@ -41,6 +41,14 @@ export class Terminal {
   /** @type {Map<string, HTMLElement>} */
   #transcripts = new Map();
   #transcript = html("div");
+  /**
+   * For each world, the commands of its scenario that are shown, each with its element until it has ended.
+   *
+   * @type {WeakMap<HTMLElement, Map<string, HTMLElement | null>>}
+   */
+  #scripted = new WeakMap();
+  /** Whether the user has typed a line. */
+  hasTyped = false;
   #connect;
   #get;
   #onOutput;
@@ -109,23 +117,47 @@ export class Terminal {
   }
 
   /**
+   * Adds the commands that the scenario of the world in view has run, with their output.
+   *
+   * @param {Command[]} commands
+   */
+  showScripted(commands) {
+    const shown = this.#scripted.get(this.#transcript) ?? new Map(), counts = new Map();
+    this.#scripted.set(this.#transcript, shown);
+    for (const {t, node, script, end, exit, output} of commands) {
+      if (!script) continue;
+      // A recording that is loaded again has new objects, and may lack the oldest.
+      const key = `${t} ${counts.set(t, (counts.get(t) ?? 0) + 1).get(t)}`;
+      if (!shown.has(key)) shown.set(key, this.print(`${node}$ ${script}`));
+      const entry = shown.get(key);
+      if (!entry || end === Infinity) continue;
+      shown.set(key, null);
+      this.#fill(entry, [[exit ? "err" : "out", output || (exit ? `exit code ${exit}` : "")]]);
+      this.#use();
+      this.#scroll();
+    }
+  }
+
+  /**
    * @param {Frame} frame
    * @param {boolean} paused
+   * @param {boolean} takesFaults
    */
-  draw(frame, paused) {
+  draw(frame, paused, takesFaults) {
     for (const {entry, note, hasOutput} of this.#running) {
       const waits = !hasOutput && !isEditing() && frame.orchestrator.clients.some(({program}) => entry.firstChild?.textContent?.includes(`${program} `));
       setText(note, paused ? "Time is paused. Press Play to let this command finish." : !waits ? "Running. Ctrl-C ends it." : `Waiting for the ${frame.words.cluster}…`);
     }
-    if (frame.machines === this.#frame?.machines) return;
-    this.#frame = this.#running.size ? null : frame;
     const {clients: [client], examples, takesCommands} = frame.orchestrator;
-    this.#transcript.dataset.hint = `This is a shell on the chosen machine. Type ${client ? `a ${client.program} command, ` : ""}a fault such as crash ${examples.machine}, or help.`;
+    const hint = `This is a shell on the chosen machine. Type ${client ? `a ${client.program} command, ` : ""}${takesFaults ? `a fault such as crash ${examples.machine}, ` : ""}or help.`;
+    if (frame.machines === this.#frame?.machines && this.#transcript.dataset.hint === hint) return;
+    this.#transcript.dataset.hint = hint;
+    this.#frame = this.#running.size ? null : frame;
     const names = frame.machines.map(({name}) => name), up = frame.machines.filter(machine => machine.state === "up" && takesCommands(machine));
     const usable = up.some(({manager}) => manager) ? up.filter(({manager}) => manager) : up;
     if (differs(this.#node, names)) setChildren(this.#node, names.map(name => new Option(name)));
     if (!this.#nodeChosen && !this.#running.size && usable.length && !usable.some(({name}) => name === this.#node.value)) this.#node.value = usable[0].name;
-    this.#line.show(frame);
+    this.#line.show(frame, takesFaults);
   }
 
   /**
@@ -143,25 +175,71 @@ export class Terminal {
   }
 
   /**
-   * Runs a line in the shell of the chosen machine.
+   * Runs a line in the shell of a machine, by default of the chosen one.
    *
    * @param {string} text
    */
-  async #type(text) {
-    const node = this.#node.value, id = Math.random().toString(36).slice(2), send = await this.#connect();
-    if (!send) return this.#line.set(text);
-    const path = `shell?on=${encodeURIComponent(node)}`;
-    const {ok, text: body} = await this.execute(`${node}$ ${text.trimEnd()}`, running => {
-      running.interrupt = () => send("POST", path, "^C");
-      this.#follow(running, after => send("GET", `shell?id=${id}&after=${after}`), keys => send("POST", path, keys));
-      return send("POST", `${path}&id=${id}`, text);
+  async type(text, node = this.#node.value) {
+    this.hasTyped = true;
+    const chosen = node === this.#node.value, id = Math.random().toString(36).slice(2), send = await this.#connect();
+    if (!send) {
+      this.#line.set(text);
+      return {ok: false, status: 0, text: ""};
+    }
+    const reply = await this.execute(`${node}$ ${text.trimEnd()}`, running => {
+      this.#attend(running, send, node, id);
+      return send("POST", `shell?on=${encodeURIComponent(node)}&id=${id}`, text);
     });
-    const {incomplete, on, plain} = ok ? JSON.parse(body) : {incomplete: false, on: node, plain: true};
+    const {incomplete, on, plain} = reply.ok ? JSON.parse(reply.text) : {incomplete: false, on: node, plain: true};
     if (incomplete) this.#line.continueWith(text);
+    if (!chosen) return reply;
     // After more than one command of a client, the user works on this machine, even if its daemon stops.
     this.#nodeChosen ||= !plain;
     if (on !== node) this.#node.value = on;
     await this.#fetchNames();
+    return reply;
+  }
+
+  /**
+   * Gives a line that runs its output so far, its editor, and Ctrl-C.
+   *
+   * @param {Running} running
+   * @param {Connection} send
+   * @param {string} node
+   * @param {string} id
+   */
+  #attend(running, send, node, id) {
+    const path = `shell?on=${encodeURIComponent(node)}`;
+    running.interrupt = () => send("POST", path, "^C");
+    this.#follow(running, after => send("GET", `shell?id=${id}&after=${after}`), keys => send("POST", path, keys));
+  }
+
+  /**
+   * Repeats a request of earlier work. Its editor and its Ctrl-C are among the later requests, so
+   * the user gets them only through the result, which is called once all are repeated.
+   *
+   * @param {string} typed
+   * @param {{path: string, on: string, body: string}} input
+   * @param {Connection} send
+   */
+  repeat(typed, {path, on, body}, send) {
+    const id = Math.random().toString(36).slice(2), reply = send("POST", `${path}?${new URLSearchParams(on ? {on, id} : {})}`, body);
+    this.hasTyped = true;
+    if (path === "step") {
+      this.print(typed);
+      return () => {};
+    }
+    if (on) this.#node.value = on;
+    /** @type {Running | undefined} */
+    let own;
+    this.execute(typed, running => {
+      own = running;
+      return reply;
+    }, Infinity);
+    return () => {
+      if (own && this.#running.has(own) && path === "shell") this.#attend(own, send, on, id);
+      this.#drawInterrupt();
+    };
   }
 
   /** Fetches the files and aliases of the chosen machine, for completion. */
@@ -217,14 +295,14 @@ export class Terminal {
    * @param {string} typed
    * @param {(running: Running) => Promise<Reply>} send starts it
    */
-  async execute(typed, send) {
+  async execute(typed, send, maxRunning = MAX_RUNNING) {
     const entry = this.print(typed);
     /** @type {Running} */
     const running = {entry, note: entry.appendChild(html("pre", {class: "waiting"}, "…"))};
     this.#running.add(running);
     this.#use();
     this.#scroll();
-    const started = this.#running.size > MAX_RUNNING
+    const started = this.#running.size > maxRunning
       ? {ok: false, status: 0, text: `${MAX_RUNNING} commands are still running. End one with Ctrl-C.`} : send(running);
     this.#drawInterrupt();
     const reply = await started;

@@ -170,10 +170,10 @@ export class Recording {
   /**
    * @param {number} t
    * @param {number} id
-   * @param {[string, string]} value
+   * @param {[string, string, string?]} value
    */
-  #commandStarted(t, id, [node, line]) {
-    const command = {t, node, line, committed: Infinity, end: Infinity, exit: 0, output: ""};
+  #commandStarted(t, id, [node, line, script]) {
+    const command = {t, node, line, script, committed: Infinity, end: Infinity, exit: 0, output: ""};
     this.commands.push(command);
     this.#running.set(id, command);
   }

@@ -161,6 +161,7 @@
  * @property {number} t
  * @property {string} node
  * @property {string} line
+ * @property {string} [script] the whole text, if the scenario has run it and no user of the page
  * @property {number} committed when its first change was acknowledged; Infinity for never
  * @property {number} end Infinity while it runs
  * @property {number} exit

@@ -30,7 +30,7 @@ export class Banner {
     setText(this.#text, text);
     // A button that is replaced while it is pressed would lose the click.
     if (!differs(this.#buttons, Object.keys(actions))) return;
-    setChildren(this.#buttons, Object.keys(actions).map(label => html("button", {type: "button", onclick: () => this.#actions[label]()}, label)));
+    setChildren(this.#buttons, Object.keys(actions).map(label => html("button", {type: "button", "data-action": label, onclick: () => this.#actions[label]()}, label)));
   }
 
   /** @param {string} text */
@@ -48,8 +48,9 @@ export class Banner {
  * Offers to end a worker that does not respond, and to start over once it has ended.
  *
  * @param {Connection} connection
+ * @param {() => void} forget drops the stored work, whose repetition would end the worker again
  */
-export function watchWorker(connection) {
+export function watchWorker(connection, forget) {
   const banner = new Banner("worker-banner");
   let missed = 0;
   const timer = setInterval(async () => {
@@ -64,6 +65,9 @@ export function watchWorker(connection) {
   connection.onFailure = () => {
     clearInterval(timer);
     document.body.classList.add("ended");
-    banner.show(connection.failure, {"Start over": () => (frameElement?.id === "live-lesson" ? parent.location.reload() : location.assign(location.pathname))});
+    banner.show(connection.failure, {"Start over"() {
+      forget();
+      if (frameElement?.id === "live-lesson") parent.location.reload(); else location.assign(location.pathname);
+    }});
   };
 }

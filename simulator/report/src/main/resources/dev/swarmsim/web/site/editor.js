@@ -1,6 +1,7 @@
 // The dialog "Scenarios": the shipped ones, and an editor that shows errors and failed checks at their lines.
 /** @import {SiteData} from "./site.js" */
 import {downloadScenario} from "../live/scenario-files.js";
+import {colour} from "../live/yaml-colours.js";
 import {html, setChildren, setText} from "../ui/dom.js";
 import {plural} from "../ui/format.js";
 import {store, stored} from "../ui/stored.js";
@@ -27,7 +28,8 @@ export class ScenarioEditor {
   #numbers = html("pre", {"aria-hidden": "true"});
   /** @type {HTMLTextAreaElement} */
   #text = html("textarea", {"aria-label": "The scenario, in YAML", wrap: "off", spellcheck: "false", autocapitalize: "off", autocorrect: "off",
-    oninput: () => this.#edited(), onscroll: () => { this.#numbers.scrollTop = this.#text.scrollTop; }});
+    oninput: () => this.#edited()});
+  #colours = html("pre", {"aria-hidden": "true", inert: true});
   #status = html("p", {role: "status"});
   #remarks = html("ul", {class: "site-notes"});
   #checkButton = html("button", {type: "button", title: "Run it to its end, and check its expectations", onclick: () => this.#check()}, "Check");
@@ -49,22 +51,24 @@ export class ScenarioEditor {
    */
   constructor(site, play) {
     this.#site = site;
-    this.#choice.append(html("option", {value: "", hidden: true}, "Choose a scenario…"), ...site.scenarios.map(({name}) => new Option(name)));
+    this.#choice.append(html("option", {value: "", hidden: true}, "Choose a scenario…"), ...[...new Set(site.scenarios.map(({group}) => group))].map(label =>
+      html("optgroup", {label}, site.scenarios.filter(({group}) => group === label).map(({name}) => new Option(name)))));
     if (stored(DRAFT)) this.#choice.prepend(this.#draftOption);
     this.#choice.value = "";
     this.#dialog.append(
       html("header", {}, html("h2", {}, "Scenarios"), this.#choice),
-      html("div", {class: "editor-text"}, this.#numbers, this.#text),
+      html("div", {class: "editor-text"}, this.#numbers, html("div", {class: "coloured"}, this.#colours, this.#text)),
       html("div", {class: "editor-result"}, this.#status, this.#remarks),
       html("footer", {},
         html("button", {type: "button", onclick: () => this.#dialog.close()}, "Close"),
         html("button", {type: "button", title: "For swarmsim run, fuzz and shrink, which need the installed program", onclick: () => downloadScenario(this.#text.value.trimEnd())}, "Download"),
         this.#checkButton,
-        html("button", {type: "button", class: "primary", onclick: () => {
+        html("button", {type: "button", class: "primary", title: "Open it as a branch. Share then gives its link", onclick: () => {
           if (this.#isTooLarge) return;
           this.#dialog.close();
           play(this.#text.value);
         }}, "Play")));
+    this.#text.addEventListener("scroll", () => { this.#numbers.scrollTop = this.#text.scrollTop; });
     document.body.append(this.#dialog);
   }
 
@@ -146,6 +150,7 @@ export class ScenarioEditor {
     setChildren(this.#remarks, listed.map(remark => html("li", {},
       remark.line > 0 && html("button", {type: "button", onclick: () => this.#select(remark)}, `Line ${remark.line}`), remark.text)));
     this.#drawNumbers(new Set(listed.map(({line}) => line)));
+    colour(this.#text, this.#colours, true);
     return ++this.#shown;
   }
 

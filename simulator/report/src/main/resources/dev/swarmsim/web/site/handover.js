@@ -9,7 +9,7 @@ import {keepOffline} from "./offline.js";
  *
  * @typedef {object} Handover
  * @property {Promise<void>} loaded
- * @property {(name: string, moves: string, position: Position) => Promise<void>} resume
+ * @property {(source: string, moves: string, position: Position) => Promise<void>} resume
  */
 
 const LABEL = "Try your own";

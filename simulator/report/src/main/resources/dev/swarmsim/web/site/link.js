@@ -28,15 +28,16 @@ const DAMAGED = "It is cut off or damaged. Some programs shorten long addresses,
 /**
  * Returns the fragment, without its "#". The scenario comes last, so that its checksum reveals a link that was cut off.
  *
- * @param {Required<Link>} link
+ * @param {Link} link
  */
 export async function writeLink({scenario, at, hash, outcome, by}) {
   const plain = new Blob([scenario]);
   const packed = new Uint8Array(await new Response(plain.stream().pipeThrough(new CompressionStream("deflate"))).arrayBuffer());
   const base64 = btoa(Array.from(packed, byte => String.fromCharCode(byte)).join(""));
-  const fragment = `v=${VERSION}&by=${by.replace(/[^\w.-]/g, "")}&at=${at / UNITS.s}s&hash=${hash}&outcome=${outcome}&scenario=${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+  const time = at === undefined ? "" : `&at=${at / UNITS.s}s&hash=${hash}${outcome ? `&outcome=${outcome}` : ""}`;
+  const fragment = `v=${VERSION}${by ? `&by=${by.replace(/[^\w.-]/g, "")}` : ""}${time}&scenario=${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
   if (plain.size > MAX_BYTES || fragment.length > MAX_CHARACTERS) throw new Error(TOO_LONG);
-  if (at > MAX_MICROS) throw new Error(TOO_LATE);
+  if ((at ?? 0) > MAX_MICROS) throw new Error(TOO_LATE);
   return fragment;
 }
 
@@ -54,7 +55,7 @@ export async function readLink(fragment, shipped) {
   if (hash !== undefined && (at === undefined || !/^[0-9a-f]{16}$/.test(hash))) throw new Error(DAMAGED);
   if (outcome !== undefined && (hash === undefined || !/^[0-9a-f]{1,8}(\.[0-9a-f]{1,8}){6,}$/.test(outcome))) throw new Error(DAMAGED);
   if (by !== undefined && !/^[\w.-]{1,40}$/.test(by)) throw new Error(DAMAGED);
-  const text = name === undefined ? await unpack(scenario ?? "") : shipped.find(one => one.name === name)?.text;
+  const text = name === undefined ? await unpackWhole(scenario ?? "") : shipped.find(one => one.name === name)?.text;
   if (text === undefined) throw new Error(`This site has no scenario ${quoted(name)}.`);
   return {scenario: text, at: at === undefined ? undefined : microsOf(at), hash, ...(outcome && {outcome}), ...(by && {by})};
 }
@@ -86,8 +87,10 @@ const quoted = (text = "") => JSON.stringify(text.slice(0, 40));
  * @returns {Record<string, string | undefined>}
  */
 function fieldsOf(fragment) {
-  // Mail programs and learning platforms escape the separators, and wrap long lines.
-  const fields = new URLSearchParams(fragment.replace(/&amp;|%26/gi, "&").replace(/%3D/gi, "=").replace(/\s|%20|%0A|%0D/gi, ""));
+  // Mail programs and learning platforms escape the separators, even twice, wrap long lines, and append keys of their own.
+  const plain = fragment.replaceAll("%25", "%").replace(/%26/gi, "&").replace(/&amp(;|%3B)/gi, "&").replace(/%3D/gi, "=").replace(/\s|%20|%0A|%0D/gi, "")
+    .replace(/[?&](utm_\w+|fbclid|gclid)=[^&]*/g, "");
+  const fields = new URLSearchParams(withoutPunctuation(plain));
   const version = fields.get("v") ?? "";
   if (!/^[1-9]\d{0,5}$/.test(version)) throw new Error(`It has no version. A link begins with #v=${VERSION}.`);
   if (Number(version) > VERSION) throw new Error(`It has version ${version}, and this site reads up to version ${VERSION}. Open it on a site with a newer swarmsim.`);
@@ -98,6 +101,17 @@ function fieldsOf(fragment) {
   return Object.fromEntries(fields);
 }
 
+/**
+ * Removes the end of the sentence that a link was copied from. A browser has escaped some of its signs.
+ *
+ * @param {string} fragment
+ */
+function withoutPunctuation(fragment) {
+  let end = fragment.length;
+  for (let sign; (sign = /(%[0-9a-f]{2}|[^\w&=-])$/i.exec(fragment.slice(Math.max(0, end - 3), end)));) end -= sign[0].length;
+  return fragment.slice(0, end);
+}
+
 /** @param {string} time as in 1m30.5s */
 function microsOf(time) {
   const parts = [...time.matchAll(/(\d+(?:\.\d+)?)(us|ms|s|m|h)/gy)];
@@ -105,6 +119,16 @@ function microsOf(time) {
   const micros = Math.round(parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNITS[/** @type {keyof UNITS} */ (unit)], 0));
   if (micros > MAX_MICROS) throw new Error(TOO_LATE);
   return micros;
+}
+
+/**
+ * A dash or an underscore at the end may be data or punctuation, and only the checksum can tell.
+ *
+ * @param {string} base64
+ * @returns {Promise<string>}
+ */
+function unpackWhole(base64, tries = 3) {
+  return unpack(base64).catch(error => tries && /[-_]$/.test(base64) ? unpackWhole(base64.slice(0, -1), tries - 1) : Promise.reject(error));
 }
 
 /** @param {string} base64 */

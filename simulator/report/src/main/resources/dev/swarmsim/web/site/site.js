@@ -1,7 +1,9 @@
 // Entry point of the live page on a static site: the server's page, with a Web Worker as its host, links and an editor.
 /** @import {Chapter} from "../course/map.js" */
 /** @import {Handover} from "./handover.js" */
+/** @import {LivePage} from "../live/live-page.js" */
 /** @import {Link} from "./link.js" */
+import {addressOf, lessonsOf} from "../course/map.js";
 import {request} from "../live/feed.js";
 import {host} from "../live/host.js";
 import {Player} from "../player/player.js";
@@ -13,6 +15,7 @@ import {readLink} from "./link.js";
 import {keepOffline} from "./offline.js";
 import {Playback} from "./playback.js";
 import {ShareDialog} from "./share.js";
+import {WorkStore} from "./work.js";
 
 /**
  * As LiveSite.java writes it.
@@ -23,7 +26,7 @@ import {ShareDialog} from "./share.js";
  * @property {any} preview a recording of its first frame
  * @property {Chapter[]} course
  * @property {string[]} lateModules those that the page needs only once the simulator has loaded
- * @property {{name: string, text: string}[]} scenarios
+ * @property {{name: string, text: string, group: string}[]} scenarios
  */
 
 /** @param {string} id */
@@ -33,12 +36,21 @@ const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 const site = JSON.parse(element("data").textContent ?? "");
 const inLesson = frameElement?.id === "live-lesson";
 /** Another fragment names nodes, as in #m2,m3. */
-const hasLink = () => /=|%3D/i.test(location.hash);
-const loaded = simulator.start(site.main);
+const hasLink = () => /=|%(25)?3D/i.test(location.hash);
+/** A lesson asks for the live page of its own version. */
+const loaded = inLesson && location.search !== new URL(import.meta.url).search
+  ? Promise.reject(new Error("This site has just been updated. Reload the page.")) : simulator.start(site.main);
 
 host.isServer = false;
 host.startsClusters = true;
 host.firstBranch = 1;
+host.hidesMain = inLesson || hasLink();
+host.openLesson = (name, fragment = "") => {
+  const {location: address} = inLesson ? parent : window, entry = lessonsOf(site.course).find(lesson => lesson.name === name);
+  const url = new URL((entry ? addressOf(entry) : "index.html") + fragment, address.href), stays = url.pathname === address.pathname;
+  address.assign(url);
+  if (stays && inLesson) address.reload();
+};
 // The worker would have to read every lesson for this list, while the first command waits.
 host.send = async (method, url, body, signal) => url.startsWith("lessons?by=chapter")
   ? {status: 200, text: JSON.stringify(site.course)} : simulator.send(method, url, body, signal);
@@ -47,22 +59,45 @@ function addHelp() {
   const offline = html("dd", {}, "The site is being stored in this browser.");
   const help = /** @type {HTMLTemplateElement} */ (element("help")).content;
   help.querySelector("dl")?.append(
-    html("dt", {}, "In this browser"), html("dd", {}, "The simulator runs in this tab, and its clusters end with it. Share keeps a run as a link."),
+    html("dt", {}, "In this browser"), html("dd", {}, "The simulator runs in this tab. The browser stores the branch in view, so a reload continues it. Share keeps a run as a link."),
     html("dt", {}, "Offline"), offline,
     html("dt", {}, "The installed program"), html("dd", {}, "It is needed for real clients and tools, for classes, to import your own cluster, and to fuzz or shrink a scenario."),
     html("dt", {}, "Licences"), html("dd", {}, html("a", {href: "NOTICES.txt", target: "_blank"}, "The notices of the libraries in this page")));
   keepOffline().then(state => { offline.textContent = state; });
 }
 
-/** Shows the page, and returns the function that opens the link in its address. */
+/**
+ * In a frame of another page, a run is its drawing, its sentence and Play. An exercise needs the whole page.
+ *
+ * @param {LivePage} page
+ */
+function embed(page) {
+  document.body.classList.add("embedded");
+  page.player.bar.element.append(html("a", {id: "whole-page", href: location.href, target: "_blank"}, "Open in a full page"));
+}
+
+/** Shows the page, and returns the function that opens the link in its address, or else the work that was stored. */
 async function showPage() {
   const {page} = await import("../live/live.js");
-  const banner = new Banner("link-banner"), playback = new Playback(page, banner, site.version);
+  const banner = new Banner("link-banner"), playback = new Playback(page, banner, site.version), work = new WorkStore(page, site.version);
+  const fragment = () => hasLink() ? location.hash.slice(1) : "";
   /** @param {Link} link */
   const play = async link => {
+    const from = fragment();
+    work.take(from);
     editor.text = link.scenario;
     const refusal = await playback.open(link);
-    if (refusal) editor.open(refusal);
+    if (refusal) editor.open(refusal); else if (from === fragment()) await work.follow(from);
+  };
+  const restart = () => {
+    if (!confirm("Start again? What you have done here is then lost.")) return;
+    work.forget(fragment());
+    startAgain();
+  };
+  const startAgain = async () => {
+    // The link may have an answer, and the editor no link at all.
+    const {ok, text} = page.task.isExercise ? await page.get("link?unsolved=true") : {ok: false, text: ""};
+    if (ok) await play({scenario: JSON.parse(text).scenario}); else location.reload();
   };
   const editor = new ScenarioEditor(site, scenario => {
     history.replaceState(null, "", location.pathname);
@@ -72,20 +107,28 @@ async function showPage() {
     editor.text = scenario;
     editor.open();
   });
-  page.header?.append(
-    html("button", {type: "button", id: "scenarios", onclick: () => editor.open()}, "Scenarios"),
-    html("button", {type: "button", id: "share", onclick: () => share.open()}, "Share"));
+  page.task.actions = {share: () => share.open(), restart};
+  host.menuItems.push({label: "Scenarios…", hint: "the shipped ones, and an editor", run: () => editor.open()});
+  page.header?.append(html("button", {type: "button", id: "share", onclick: () => share.open()}, "Share"));
   const title = /** @type {HTMLElement} */ (document.querySelector("h1"));
   setChildren(title, html("a", {href: "index.html", title: "The course", target: inLesson ? "_parent" : self !== top && "_blank"}, ...title.childNodes));
   document.querySelector("#start-dialog .clients")?.remove();
-  watchWorker(simulator);
+  watchWorker(simulator, () => work.forget(fragment()));
   addHelp();
   if (inLesson) page.notify("The cluster is running now. Try anything: Undo returns to the lesson.");
+  else if (self !== top && hasLink()) embed(page);
 
-  return () => hasLink() && readLink(location.hash.slice(1), site.scenarios).then(play, error => {
-    document.body.classList.remove("opening-link");
-    banner.show(`This link cannot be opened. ${error.message}`);
-  });
+  return async () => {
+    const from = fragment(), earlier = work.take(from);
+    host.hidesMain ||= !!from || !!earlier;
+    try {
+      if (earlier && await playback.resume(earlier, restart)) await work.follow(from);
+      else if (!earlier) await (from ? play(await readLink(from, site.scenarios)) : work.follow(from));
+    } catch (error) {
+      document.body.classList.remove("opening-link");
+      banner.warn(`This link cannot be opened. ${/** @type {Error} */ (error).message}`);
+    }
+  };
 }
 
 /** Draws the main cluster from its recording, while the simulator loads. */
@@ -117,8 +160,8 @@ async function openAlone() {
 /** @type {Handover} */
 const handover = {
   loaded,
-  async resume(name, moves, position) {
-    const {ok, text} = await request("POST", `lessons?${new URLSearchParams({name, moves})}`, 1);
+  async resume(source, moves, position) {
+    const {ok, text} = await request("POST", `lessons?${new URLSearchParams({moves})}`, 1, source);
     if (!ok) throw new Error(text);
     host.firstBranch = JSON.parse(text).id;
     host.lessonPosition = position;

@@ -18,12 +18,15 @@ export function stored(key) {
 /**
  * @param {string} key
  * @param {unknown} value null removes it
+ * @returns {boolean} whether it outlasts the page
  */
 export function store(key, value) {
   unstored.delete(key);
   try {
     if (value === null) localStorage.removeItem(`swarmsim ${key}`); else localStorage.setItem(`swarmsim ${key}`, JSON.stringify(value));
+    return true;
   } catch {
     unstored.set(key, JSON.stringify(value));
+    return false;
   }
 }

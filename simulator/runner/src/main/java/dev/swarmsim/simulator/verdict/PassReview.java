@@ -37,6 +37,9 @@ final class PassReview {
     this.conditions = written.expect().claims().stream().map(Claim::that).toList();
     var watched = new ArrayList<>(conditions);
     written.expect().sometimes().forEach(goal -> goal.that().ifPresent(watched::add));
+    written
+        .exercise()
+        .ifPresent(task -> task.goals().forEach(goal -> watched.add(goal.condition())));
     if (!watched.isEmpty()) {
       stage.watchedBy(subjects);
       watched.forEach(subjects::watch);

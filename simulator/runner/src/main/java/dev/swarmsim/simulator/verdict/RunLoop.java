@@ -141,6 +141,13 @@ final class RunLoop {
                     infrastructure.fail(failure);
                   }
                 });
+    if (scenario.exercise().isPresent()) {
+      // As on a page, on which the steps wait for the cluster. An answer needs that very run.
+      steps.takeTurns();
+      CompletableFuture<?> unusedToo =
+          bootstrap.ready().thenRun(() -> steps.schedule(scenario.steps()));
+      return;
+    }
     if (scenario.servedNanos().isPresent()) {
       steps.takeTurns();
     }

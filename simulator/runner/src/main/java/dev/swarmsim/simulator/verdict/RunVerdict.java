@@ -89,6 +89,10 @@ public record RunVerdict(
   static Set<String> expectedTitles(ScenarioSpec scenario) {
     Set<String> titles = seenTitles(scenario);
     scenario.expect().claims().forEach(claim -> titles.add(claim.title()));
+    if (scenario.exercise().isPresent()) {
+      titles.add(ExerciseVerdict.NOT_BY_WAITING);
+      scenario.exercise().get().goals().forEach(goal -> titles.add(ExerciseVerdict.title(goal)));
+    }
     scenario.liveness().ifPresent(plan -> titles.add(ExpectedVerdict.LIVENESS));
     HistoryWatch.expected(scenario).map(HistoryWatch::title).ifPresent(titles::add);
     for (Step step : scenario.steps()) {

@@ -35,6 +35,7 @@ public final class ScenarioRun {
   private ExpectationWatch expectations;
   private Optional<HistoryWatch> history = Optional.empty();
   private Optional<LivenessWatch> liveness = Optional.empty();
+  private Optional<ExerciseVerdict> exercise = Optional.empty();
   private Runnable closeReplay = () -> {};
   private Optional<SeenWatch.Observed> observed = Optional.empty();
 
@@ -73,6 +74,7 @@ public final class ScenarioRun {
       stage.cluster().countMarks(marks::marked);
     }
     expectations = new ExpectationWatch(stage.cluster(), loop.ledger());
+    exercise = scenario.exercise().map(task -> new ExerciseVerdict(stage, task, loop.ledger()));
     scenario.expect().sometimes().forEach(goal -> goal.that().ifPresent(this::markWhenTrue));
     if (isReplay()
         || (scenario.cluster().imported().isPresent()
@@ -115,6 +117,10 @@ public final class ScenarioRun {
   /** Returns what a replay has shown; empty unless it has reached its end. */
   Optional<SeenWatch.Observed> observed() {
     return observed;
+  }
+
+  Optional<ExerciseVerdict> exercise() {
+    return exercise;
   }
 
   private void markWhenTrue(Condition that) {
@@ -162,7 +168,7 @@ public final class ScenarioRun {
   }
 
   private boolean over() {
-    return loop.over() || settled();
+    return loop.over() || settled() || (exercise.isPresent() && exercise.get().isDecided());
   }
 
   /**
@@ -196,7 +202,7 @@ public final class ScenarioRun {
         () -> {
           expectations.close();
           expectations.forEachHeld(review::review);
-          review.reviewEnd();
+          exercise.ifPresentOrElse(goals -> goals.close(scenario, review), review::reviewEnd);
           review.reviewImages();
           closeReplay.run();
         });

@@ -30,10 +30,9 @@ final class ExplainQuorumTest {
   }
 
   private void form(String cluster) throws ScenarioException {
-    String text = "{scenario: 1, name: s, cluster: {%s, managers: 3, workers: 3}}";
-    stage =
-        Orchestrators.open(
-            Orchestrators.parser().read("s.yaml", text.formatted(cluster)), RunSettings.DEFAULT, 0);
+    String text =
+        "{scenario: 1, name: s, cluster: {%s, managers: 3, workers: 3}}".formatted(cluster);
+    stage = Orchestrators.open(Orchestrators.parser().read("s.yaml", text), RunSettings.DEFAULT, 0);
   }
 
   /** Runs lines on the first manager, and lets the cluster settle. */

@@ -115,6 +115,9 @@ public record Scenario(
    *     or {@code served}
    */
   public static Scenario of(ScenarioSpec spec) {
+    if (spec.exercise().isPresent()) {
+      throw new IllegalArgumentException("a scenario with an exercise needs ScenarioSpec");
+    }
     if (!spec.seen().isEmpty() || spec.replay().isPresent() || spec.servedNanos().isPresent()) {
       throw new IllegalArgumentException(
           "a Scenario cannot hold the keys replay, seen and served; read the file as a"

@@ -35,6 +35,7 @@ public final class ScenarioSpec {
   private final Optional<ReplayPlan> replay;
   private final ExpectedVerdict verdict;
   private final Limits limits;
+  private final Optional<Exercise> exercise;
 
   private ScenarioSpec(Builder from) {
     name = from.name;
@@ -59,6 +60,7 @@ public final class ScenarioSpec {
     replay = from.replay;
     verdict = from.verdict;
     limits = from.limits;
+    exercise = from.exercise;
   }
 
   /** Returns a builder for a scenario on this cluster, with defaults and no steps. */
@@ -234,6 +236,26 @@ public final class ScenarioSpec {
     return limits;
   }
 
+  /**
+   * Returns what a student has to do after the steps.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public Optional<Exercise> exercise() {
+    return exercise;
+  }
+
+  /**
+   * Returns this scenario with another exercise, and with the end that this needs.
+   *
+   * <p>Internal: not a supported API.
+   */
+  public ScenarioSpec with(Exercise other) {
+    Builder builder = but();
+    builder.exercise = Optional.of(other);
+    return builder.endsNanos(builder.build().standardEndNanos()).build();
+  }
+
   /** Returns what runs on the machines. */
   public OrchestratorProfile orchestrator() {
     return cluster.orchestrator();
@@ -279,6 +301,7 @@ public final class ScenarioSpec {
     last = Math.max(last, liveness.map(LivenessPlan::endNanos).orElse(0L));
     last = Math.max(last, seen.stream().mapToLong(SeenEffect::lastNanos).max().orElse(0));
     last = Math.max(last, seenEvents().stream().mapToLong(SeenEvent::lastNanos).max().orElse(0));
+    last = Math.max(last, exercise.map(Exercise::lastNanos).orElse(0L));
     return Math.max(last, expect.lastNanos());
   }
 
@@ -316,7 +339,8 @@ public final class ScenarioSpec {
         seen,
         replay,
         verdict,
-        limits);
+        limits,
+        exercise);
   }
 
   @Override
@@ -358,6 +382,7 @@ public final class ScenarioSpec {
     private Optional<ReplayPlan> replay = Optional.empty();
     private ExpectedVerdict verdict = new ExpectedVerdict.Holds();
     private Limits limits = Limits.STANDARD;
+    private Optional<Exercise> exercise = Optional.empty();
 
     private Builder() {}
 
@@ -384,6 +409,7 @@ public final class ScenarioSpec {
       replay = from.replay;
       verdict = from.verdict;
       limits = from.limits;
+      exercise = from.exercise;
     }
 
     /** Builds the scenario. */

@@ -157,15 +157,28 @@ public final class DiagramRows {
     history.add(row);
     historyBytes += row.bytes();
     while (historyBytes > maxBytes * 2 / 3 + keys * BYTES_PER_KEY) {
-      Row oldest = history.remove();
-      historyBytes -= oldest.bytes();
-      lastDropped = oldest.number();
-      fromMicros = oldest.micros();
-      if (oldest.removes()) {
-        base.remove(oldest.stateKey());
-      } else if (!oldest.stateKey().isEmpty()) {
-        base.put(oldest.stateKey(), oldest);
-      }
+      dropOldest();
+    }
+  }
+
+  /** Drops all events, and all states that no longer hold. */
+  public void forgetPast() {
+    while (!history.isEmpty()) {
+      dropOldest();
+    }
+    details.clear();
+    fromMicros = nowMicros;
+  }
+
+  private void dropOldest() {
+    Row oldest = history.remove();
+    historyBytes -= oldest.bytes();
+    lastDropped = oldest.number();
+    fromMicros = oldest.micros();
+    if (oldest.removes()) {
+      base.remove(oldest.stateKey());
+    } else if (!oldest.stateKey().isEmpty()) {
+      base.put(oldest.stateKey(), oldest);
     }
   }
 

@@ -144,6 +144,7 @@ public final class SimStage implements Stage {
       OrchestratorPlugin plugin, ScenarioSpec scenario, RunSettings settings) {
     boolean explains =
         explainer(settings).isPresent()
+            || scenario.exercise().isPresent()
             || scenario.steps().stream().anyMatch(step -> mayExplain(step.action()));
 
     return new SimStage(
@@ -345,7 +346,7 @@ public final class SimStage implements Stage {
         .later(
             scenario().steps().stream().map(this::renamed).toList(),
             beganNanos(),
-            scenario().servedNanos().isPresent());
+            scenario().servedNanos().isPresent() || scenario().exercise().isPresent());
   }
 
   private StageSteps steps() {

@@ -55,6 +55,7 @@ public final class ClusterTerminal implements ShellClient {
   private final List<TerminalLine> running = new ArrayList<>();
   private Consumer<TerminalLine> onLine = line -> {};
   private Optional<TerminalLine> acting = Optional.empty();
+  private TerminalRules rules = TerminalRules.NONE;
   private int faults;
 
   /** Creates a terminal whose machines have the inline files of a scenario in their home. */
@@ -229,8 +230,21 @@ public final class ClusterTerminal implements ShellClient {
     }
   }
 
-  /** Applies a fault in scenario syntax, and returns why it had no effect. */
-  Optional<String> inject(TerminalLine line, String yaml) {
+  /** Sets the rules for all further lines. */
+  public void restrict(TerminalRules given) {
+    rules = given;
+  }
+
+  public TerminalRules rules() {
+    return rules;
+  }
+
+  /**
+   * Applies a fault in scenario syntax, and returns why it had no effect.
+   *
+   * @param byName whether the user has typed the fault, and no real command that has its effect
+   */
+  Optional<String> inject(TerminalLine line, String yaml, boolean byName) {
     SimCluster cluster = context.cluster();
     Step step;
     try {
@@ -248,6 +262,10 @@ public final class ClusterTerminal implements ShellClient {
       return Optional.of("\"" + step.action() + "\" is no fault");
     }
     Step named = step.doing(ActionTargets.named(step.action(), this::nodeName));
+    Optional<String> refusal = rules.refusal((Fault) named.action(), byName);
+    if (refusal.isPresent()) {
+      return refusal;
+    }
     Optional<String> error = act(line, () -> new StageSteps(context).immediately(named));
     line.listener().faultEnded(error.isEmpty());
     return error;

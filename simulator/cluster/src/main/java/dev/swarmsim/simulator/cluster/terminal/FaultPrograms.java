@@ -66,12 +66,23 @@ final class FaultPrograms {
   /** Applies a fault in scenario syntax, and returns the exit code. */
   static int inject(ProgramCall call, String yaml) {
     TerminalMachine machine = TerminalMachine.of(call);
-    Optional<String> error = machine.terminal().inject(machine.line(), yaml);
+    // etcdctl and shutdown are names of faults and of real commands.
+    var words = new ArrayList<>(List.of(call.name()));
+    words.addAll(call.arguments());
+    boolean byName =
+        (call.name().equals("fault") || isFault(words))
+            && !call.name().matches("docker|etcdctl")
+            && !isPowerCommand(words);
+    Optional<String> error = machine.terminal().inject(machine.line(), yaml, byName);
     error.ifPresent(text -> call.printError(text + "\n"));
     return error.isPresent() ? 1 : 0;
   }
 
   static int explain(ProgramCall call) {
+    Optional<String> refusal = TerminalMachine.of(call).terminal().rules().refusalToExplain();
+    if (refusal.isPresent()) {
+      return call.fail(refusal.get());
+    }
     if (call.arguments().isEmpty()) {
       return call.fail("say what to explain, as in: explain quorum");
     }

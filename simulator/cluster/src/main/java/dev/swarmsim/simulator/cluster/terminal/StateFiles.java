@@ -123,7 +123,7 @@ final class StateFiles implements FileStore {
     machine.line().usedShell();
     machine
         .terminal()
-        .inject(machine.line(), "{%s: %s, name: %s}".formatted(fault, machine.name(), name))
+        .inject(machine.line(), "{%s: %s, name: %s}".formatted(fault, machine.name(), name), false)
         .ifPresent(
             error -> {
               throw new IllegalArgumentException(error);

@@ -5,11 +5,13 @@ import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
 import dev.swarmsim.simulator.report.Html;
 import dev.swarmsim.simulator.report.WebFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Builds the front page of the course, which links to {@code NAME.html} for each lesson. */
 public final class CoursePage {
@@ -22,42 +24,81 @@ public final class CoursePage {
    * @param showcase plays the lesson whose recording runs beside the heading
    */
   public static String html(List<LessonScript> lessons, LessonRehearsal showcase) {
-    return html(lessons, showcase, false);
+    return html(SiteContents.of(lessons), showcase);
   }
 
   /** Returns the front page of a site that may have the files of {@link LiveSite}. */
-  public static String html(List<LessonScript> lessons, LessonRehearsal showcase, boolean live) {
+  public static String html(SiteContents site, LessonRehearsal showcase) {
+    var links = new ArrayList<List<String>>();
+    if (!site.exercises().isEmpty() && !site.lessons().isEmpty()) {
+      links.add(List.of("Exercises", "#exercises"));
+    }
+    if (site.live()) {
+      links.add(List.of("Kubernetes", "live.html#v=2&name=" + LiveSite.EMPTY_KUBERNETES));
+    }
+    if (site.manual()) {
+      links.add(List.of("Manual", "manual/index.html"));
+    }
     return page(
         "Docker Swarm and Raft: a course in which you break things",
         "Guess what a cluster will do, break it, and watch. Every picture is a run of a simulator.",
         "course/course-page.css",
         WebFiles.text("course/course-page.html"),
-        LessonPage.recorded(showcase, true).put("course", chapters(lessons)),
+        LessonPage.recorded(showcase, true).put("course", chapters(site)).put("links", links),
         "course/course-page.js",
-        live);
+        site.live());
   }
 
   /**
    * Returns the chapters that contain any of these lessons, as {@code course/map.js} reads them.
    */
   public static List<Map<String, Object>> chapters(List<LessonScript> lessons) {
+    return chapters(SiteContents.of(lessons));
+  }
+
+  /** Lessons that are not shipped get a chapter after the others, and so do the exercises. */
+  static List<Map<String, Object>> chapters(SiteContents site) {
     var chapters = new ArrayList<Map<String, Object>>();
     for (Course.Chapter chapter : Course.chapters()) {
-      List<Map<String, Object>> entries =
-          lessons.stream()
-              .filter(lesson -> chapter.lessons().contains(lesson.name()))
-              .map(CoursePage::entry)
-              .toList();
-      if (!entries.isEmpty()) {
-        chapters.add(
-            new JsonObject()
-                .put("title", chapter.title())
-                .put("about", chapter.about())
-                .put("lessons", entries)
-                .build());
-      }
+      add(chapters, chapter.title(), chapter.about(), entries(site, chapter.lessons()::contains));
     }
+    add(chapters, "More lessons", "", entries(site, name -> !Course.names().contains(name)));
+    add(
+        chapters,
+        "Exercises",
+        "A cluster is broken. Repair it in the terminal, and hand in a link.",
+        site.exercises().stream().map(CoursePage::exercise).toList());
     return chapters;
+  }
+
+  private static List<Map<String, Object>> entries(SiteContents site, Predicate<String> names) {
+    return site.lessons().stream()
+        .filter(lesson -> names.test(lesson.name()))
+        .map(CoursePage::entry)
+        .toList();
+  }
+
+  private static void add(
+      List<Map<String, Object>> chapters,
+      String title,
+      String about,
+      List<Map<String, Object>> entries) {
+    if (!entries.isEmpty()) {
+      chapters.add(
+          new JsonObject().put("title", title).put("about", about).put("lessons", entries).build());
+    }
+  }
+
+  private static Map<String, Object> exercise(ScenarioSpec scenario) {
+    String task = scenario.about().replaceFirst("(?s)(?<=[.?!])\\s.*", "");
+    return new JsonObject()
+        .put("name", scenario.name())
+        .put("title", scenario.exercise().orElseThrow().title())
+        .put("about", scenario.orchestrator().title() + ". " + task)
+        .put("number", 0)
+        .put("steps", 0)
+        .put("minutes", 0)
+        .build();
   }
 
   /** Describes a lesson. Its number is 0 if it has none. */

@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.lesson.play.LessonRemark;
 import dev.swarmsim.simulator.lesson.play.Mistake;
 import dev.swarmsim.simulator.lesson.play.StepResult;
 import dev.swarmsim.simulator.report.DiagramLayer;
+import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.write.TypedStep;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -84,7 +85,7 @@ public final class LessonJson {
   }
 
   private void addResult(JsonObject json, StepResult result) {
-    List<ScriptStep.Criterion> criteria = play.step().score();
+    List<Criterion> criteria = play.step().score();
     json.put("right", result.right().orElse(-1))
         .put("decided", micros(result.atNanos()))
         .put("replies", result.replies().stream().map(this::remarks).toList())

@@ -32,14 +32,17 @@ public final class LessonPage {
    * @param course all lessons of the site
    */
   public static String html(LessonRehearsal rehearsal, List<LessonScript> course) {
-    return html(rehearsal, course, false);
+    return html(rehearsal, SiteContents.of(course));
   }
 
   /** Returns the page of a lesson on a site that may have the files of {@link LiveSite}. */
-  public static String html(LessonRehearsal rehearsal, List<LessonScript> course, boolean live) {
+  public static String html(LessonRehearsal rehearsal, SiteContents site) {
     LessonScript lesson = rehearsal.lesson();
     boolean drawsRaft = lesson.steps().stream().anyMatch(step -> step.draws(DiagramLayer.RAFT));
-    JsonObject data = recorded(rehearsal, drawsRaft).put("course", CoursePage.chapters(course));
+    JsonObject data = recorded(rehearsal, drawsRaft).put("course", CoursePage.chapters(site));
+    if (site.live()) {
+      data.put("source", lesson.source());
+    }
     return CoursePage.page(
         lesson.title(),
         lesson.about(),
@@ -47,7 +50,7 @@ public final class LessonPage {
         WebFiles.text("lesson/lesson-page.html").formatted(Html.text(lesson.title())),
         data,
         "lesson/lesson-offline.js",
-        live);
+        site.live());
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.lesson.play;
 
+import dev.swarmsim.simulator.cluster.evaluator.Scorecard;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.LessonText;
 import dev.swarmsim.simulator.lesson.ScriptStep;
@@ -15,7 +16,7 @@ final class StepGrader {
   private final SimStage stage;
   private final LessonStages stages;
   private final Narrator narrator;
-  private final Scorecard scorecard;
+  private Scorecard scorecard;
   private final List<LessonProblem> problems;
   private int guesses;
   private int rightGuesses;
@@ -26,13 +27,14 @@ final class StepGrader {
     this.stage = stage;
     this.stages = stages;
     this.narrator = narrator;
-    this.scorecard = new Scorecard(stage);
+    this.scorecard = new Scorecard(stage.cluster(), List.of());
     this.problems = problems;
   }
 
   /** Begins to watch the criteria of a step's score. */
   void watch(ScriptStep step) {
-    scorecard.watch(step.score());
+    scorecard.stop();
+    scorecard = new Scorecard(stage.cluster(), step.score());
   }
 
   /**
@@ -74,7 +76,8 @@ final class StepGrader {
                           .collect(Collectors.joining("; "))));
     }
     why.addAll(narrator.say(step.why()));
-    List<Boolean> met = scorecard.finish();
+    List<Boolean> met = scorecard.standings().stream().map(Scorecard.Standing::met).toList();
+    scorecard.stop();
     points += Collections.frequency(met, true);
     return new StepResult(stage.nowNanos(), index, replies, why, met, problems);
   }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -81,6 +82,26 @@ public final class DocumentValue {
   /** Reads a text that is not blank. */
   public Optional<String> text() {
     return scalars.text(node, name).map(String::strip);
+  }
+
+  /** Like {@link #text}, but keeps the spaces and line ends around it. */
+  Optional<String> wholeText() {
+    return scalars.text(node, name);
+  }
+
+  /** Reads a goal of an exercise, or a point of a lesson. */
+  public Optional<Criterion> criterion() {
+    if (!checkKeys("text", "if", "always")) {
+      return Optional.empty();
+    }
+    String text = need("text").flatMap(DocumentValue::text).orElse("");
+    boolean always = get("always").isPresent();
+    if (always == get("if").isPresent()) {
+      reject(name + " needs either \"if\" or \"always\"");
+    }
+    return get(always ? "always" : "if")
+        .flatMap(DocumentValue::condition)
+        .map(condition -> new Criterion(text, condition, always, line()));
   }
 
   /** Reads one of the given words. */

@@ -72,7 +72,8 @@ public final class ScenarioCatalogue {
               Optional.empty()),
           new ActionEntry(
               "explain",
-              "explains the state of a task or service, the elections, or what disturbs the nodes",
+              "explains the state of a task or service, the quorum, the elections, or what disturbs"
+                  + " the nodes",
               "{at: 60s, explain: web.3, shows: node w1 is down}",
               List.of("shows"),
               Optional.empty()),

@@ -71,6 +71,7 @@ public final class ScenarioParser {
           "swarm",
           "liveness",
           "expect",
+          ExerciseReader.KEY,
           "verdict",
           "limits",
           EmbeddedSwarm.KEY);
@@ -292,7 +293,8 @@ public final class ScenarioParser {
             .disk(settings.disk(top.get("disk")))
             .clocks(new ClockReader(problems).model(top.get("clocks")))
             .containers(new BehaviourReader(problems).containers(top))
-            .files(files(top, directory, problems))
+            // A student's commands must not read the files of the teacher who runs them.
+            .files(files(top, directory.filter(beside -> !top.has(ExerciseReader.KEY)), problems))
             .workload(workload)
             .steps(steps)
             .swarm(swarm)
@@ -306,7 +308,11 @@ public final class ScenarioParser {
                     .map(n -> expectReader.verdict(n, expect, top.has("liveness")))
                     .orElse(new ExpectedVerdict.Holds()))
             .build();
-    return scenario.but().endsNanos(ends(top, scenario, problems)).build();
+    return top.get(ExerciseReader.KEY)
+        .map(node -> new DocumentValue(node, "the exercise", actions, problems))
+        .flatMap(section -> new ExerciseReader(scenario, problems).read(top, section))
+        .map(scenario::with)
+        .orElseGet(() -> scenario.but().endsNanos(ends(top, scenario, problems)).build());
   }
 
   private static Optional<SeedRange> seeds(Node node, Problems problems) {
@@ -374,7 +380,7 @@ public final class ScenarioParser {
           text ->
               text.startsWith("0x")
                   ? Long.parseUnsignedLong(text.substring(2), 16)
-                  : text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text));
+                  : text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text, 10));
     } catch (NumberFormatException tooLarge) {
       problems.add(
           node, "seed must fit into 64 bits: from -9223372036854775808 to 18446744073709551615");

@@ -56,6 +56,7 @@ public final class WorkloadTypos {
             .forEach(this::mention);
       }
     }
+    scenario.exercise().ifPresent(task -> task.solution().forEach(line -> mention(line.text())));
     scenario.files().inline().values().forEach(this::mention);
     scenario.cluster().imported().ifPresent(file -> mention(file.text()));
 

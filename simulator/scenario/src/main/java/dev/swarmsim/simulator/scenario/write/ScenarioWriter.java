@@ -92,7 +92,8 @@ public final class ScenarioWriter {
         .ifPresent(nanos -> line("served", VirtualClock.EPOCH.plusNanos(nanos).toString()));
     long standardEnd = scenario.standardEndNanos();
     scenario.replay().ifPresent(plan -> line("replay", "true"));
-    if (scenario.endsNanos() != standardEnd || scenario.replay().isPresent()) {
+    boolean ownEnd = scenario.endsNanos() != standardEnd && scenario.exercise().isEmpty();
+    if (ownEnd || scenario.replay().isPresent()) {
       line("ends", Durations.format(scenario.endsNanos()));
     }
     section(
@@ -123,6 +124,7 @@ public final class ScenarioWriter {
                 line(scenario.orchestrator().isDefault() ? "swarm" : "random", swarm.toString()));
     scenario.liveness().ifPresent(liveness -> line("liveness", liveness.toString()));
     text.append(new ExpectWriter(scenario.steps()).section(scenario));
+    scenario.exercise().map(ExerciseWriter::section).ifPresent(text::append);
     text.append(ExpectWriter.verdict(scenario.verdict()));
     if (!scenario.limits().equals(Limits.STANDARD)) {
       line("limits", "{events: " + scenario.limits().events() + "}");

@@ -64,10 +64,13 @@ final class FormatTables {
         + tables(ScenarioKeys.CLIENTS, ScenarioKeys.RANDOM)
         + section("Random faults", code(RandomCatalogue.faults()) + "\n")
         + tables(
-            ScenarioKeys.SERIES,
-            ScenarioKeys.VARIATION,
-            ScenarioKeys.LIVENESS,
-            ScenarioKeys.LIMITS);
+            ScenarioKeys.SERIES, ScenarioKeys.VARIATION, ScenarioKeys.LIVENESS, ScenarioKeys.LIMITS)
+        + tables(
+            ExerciseKeys.EXERCISE,
+            ExerciseKeys.GOAL,
+            ExerciseKeys.LINE,
+            ExerciseKeys.ANSWER,
+            ExerciseKeys.TYPED);
   }
 
   static String lessonPage() {

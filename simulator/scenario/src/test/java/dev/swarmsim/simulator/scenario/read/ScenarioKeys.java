@@ -552,6 +552,8 @@ final class ScenarioKeys {
               "liveness", LIVENESS.value(), "how the swarm must recover at the end", "not checked"),
           optional("expect", EXPECTATIONS.value(), "checks and conditions", "all checks"),
           optional(
+              "exercise", ExerciseKeys.EXERCISE.value(), "a task for a student, after the steps"),
+          optional(
               "verdict",
               either(
                   words("holds"),

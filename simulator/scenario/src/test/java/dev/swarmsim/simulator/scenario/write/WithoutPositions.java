@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.scenario.write;
 
 import dev.swarmsim.simulator.scenario.ClientsPlan;
+import dev.swarmsim.simulator.scenario.Criterion;
+import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Expectations.During;
 import dev.swarmsim.simulator.scenario.Expectations.Eventually;
@@ -18,12 +20,32 @@ final class WithoutPositions {
 
   static ScenarioSpec of(ScenarioSpec scenario) {
     return scenario
+        .exercise()
+        .map(WithoutPositions::exercise)
+        .map(scenario::with)
+        .orElse(scenario)
         .but()
         .files(new ScenarioFiles(scenario.files().inline(), Optional.empty()))
         .workload(scenario.workload().stream().map(WithoutPositions::clients).toList())
         .steps(steps(scenario.steps()))
         .expect(expect(scenario.expect()))
         .build();
+  }
+
+  private static Exercise exercise(Exercise task) {
+    return new Exercise(
+        task.title(),
+        task.startNanos(),
+        task.goals().stream()
+            .map(goal -> new Criterion(goal.text(), goal.condition(), goal.always(), 0))
+            .toList(),
+        task.staysNanos(),
+        task.hints(),
+        task.cause(),
+        task.faults(),
+        task.gone(),
+        task.solution(),
+        task.answer());
   }
 
   private static List<Step> steps(List<Step> steps) {

@@ -71,7 +71,10 @@ public final class SwarmMembership {
               resumed = true;
               locked = saved.manager() && !saved.lock().key().isEmpty();
               daemon.machine().host().reportChange();
-              if (!locked) {
+              if (locked) {
+                // Until now the checks have counted it among the managers that can vote.
+                daemon.world().changed();
+              } else {
                 startComponents(saved);
               }
             });

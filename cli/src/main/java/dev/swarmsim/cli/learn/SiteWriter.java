@@ -1,0 +1,92 @@
+package dev.swarmsim.cli.learn;
+
+import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.command.Version;
+import dev.swarmsim.cli.input.BuiltInScenarios;
+import dev.swarmsim.cli.output.ReportSink;
+import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.simulator.lesson.page.LiveSite;
+import dev.swarmsim.simulator.lesson.page.SiteContents;
+import dev.swarmsim.simulator.lesson.page.SiteVersion;
+import dev.swarmsim.simulator.report.WebFiles;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Writes the directory of a course: its pages, and with the compiled simulator the live page. */
+final class SiteWriter {
+  private static final String MANUAL = "manual";
+
+  private final Optional<Path> compiled;
+  private final SortedMap<String, String> files = new TreeMap<>();
+
+  /**
+   * Reads the compiled simulator, so that a wrong directory is reported before the lessons are
+   * played.
+   *
+   * @throws UserErrorException if a file cannot be read
+   */
+  SiteWriter(Optional<Path> compiled) {
+    this.compiled = compiled;
+    if (compiled.isPresent()) {
+      files.put("simulator.js", read(compiled.get().resolve("simulator.js")));
+      files.put(
+          "NOTICES.txt",
+          read(compiled.get().resolve("NOTICES.txt")) + "\n" + WebFiles.libraryLicence());
+    }
+  }
+
+  boolean hasManual() {
+    return compiled.filter(directory -> Files.isDirectory(directory.resolve(MANUAL))).isPresent();
+  }
+
+  void addPage(String name, String html) {
+    files.put(name + ".html", html);
+  }
+
+  /** Writes nothing before this call, so a mistake in a lesson leaves an earlier site whole. */
+  void write(Path directory, SiteContents contents) throws ScenarioException {
+    if (contents.live()) {
+      var scenarios = new TreeMap<String, String>();
+      for (String name : BuiltInScenarios.names()) {
+        scenarios.put(name, BuiltInScenarios.text(name).orElseThrow());
+      }
+      files.putAll(LiveSite.files(contents, scenarios, Version.build()));
+    }
+    (contents.live() ? SiteVersion.stamped(files) : files)
+        .forEach((path, text) -> ReportSink.write(directory.resolve(path), out -> out.print(text)));
+    if (contents.manual()) {
+      copy(compiled.orElseThrow().resolve(MANUAL), directory.resolve(MANUAL));
+    }
+  }
+
+  private static void copy(Path from, Path to) {
+    try (Stream<Path> found = Files.walk(from)) {
+      for (Path file : found.filter(Files::isRegularFile).toList()) {
+        Path copy = to.resolve(from.relativize(file));
+        Files.createDirectories(copy.getParent());
+        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+      }
+    } catch (IOException failed) {
+      throw ReportSink.error(to, IoErrorText.of(failed));
+    }
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException unreadable) {
+      throw new UserErrorException(
+          ExitCode.USAGE,
+          "cannot read \"%s\": %s; scripts/lessons builds the whole site"
+              .formatted(file, IoErrorText.of(unreadable)));
+    }
+  }
+}

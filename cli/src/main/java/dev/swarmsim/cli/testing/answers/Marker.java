@@ -1,0 +1,179 @@
+package dev.swarmsim.cli.testing.answers;
+
+import dev.swarmsim.cli.input.ScenarioLink;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.scenario.Criterion;
+import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
+import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.text.VirtualTimes;
+import dev.swarmsim.simulator.verdict.ExerciseVerdict;
+import dev.swarmsim.simulator.verdict.RunVerdict;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Marks one answer. Of its link, only the typed lines are played, in the teacher's scenario. */
+final class Marker {
+  enum Result {
+    PASSED,
+    FAILED,
+    /** The run took too long, or a goal could not be judged. */
+    UNDECIDED,
+    /** There is no answer that could be played. */
+    INVALID
+  }
+
+  /**
+   * @param met the texts of the goals that are met
+   * @param remarks why it has not passed, and what else the teacher should know
+   */
+  record Mark(
+      Result result, Optional<Exercise.Answer> answer, List<String> met, List<String> remarks) {}
+
+  private final ScenarioSpec scenario;
+  private final Exercise exercise;
+  private final ScenarioParser parser;
+
+  Marker(ScenarioSpec scenario, ScenarioParser parser) {
+    this.scenario = scenario;
+    this.exercise = scenario.exercise().orElseThrow();
+    this.parser = parser;
+  }
+
+  /**
+   * @param givesUp ends a run that takes too long
+   */
+  Mark mark(AnswerFiles.HandedIn handedIn, BooleanSupplier givesUp) {
+    ScenarioLink link;
+    ScenarioSpec theirs;
+    try {
+      link = handedIn.link().get();
+      theirs = parser.read("the link", link.scenario());
+    } catch (IllegalArgumentException unreadable) {
+      return invalid(unreadable.getMessage());
+    } catch (ScenarioException wrong) {
+      return invalid("its scenario is not valid: " + wrong.problems().getFirst().message());
+    }
+    Optional<Exercise.Answer> answer = theirs.exercise().flatMap(Exercise::answer);
+    if (theirs.exercise().isEmpty()) {
+      return invalid("it has no exercise, but the scenario " + theirs.name());
+    } else if (!withoutExercise(theirs).equals(withoutExercise(scenario))
+        || theirs.exercise().get().startNanos() != exercise.startNanos()) {
+      String why =
+          theirs.name().equals(scenario.name())
+              ? "it has another start than your exercise: another cluster, seed or steps"
+              : "it belongs to another exercise, " + theirs.name();
+      return new Mark(Result.FAILED, answer, List.of(), List.of(why));
+    } else if (answer.isEmpty()) {
+      return invalid("it is the link to the exercise itself, without an answer");
+    }
+    try {
+      return withRulesOf(theirs.exercise().get(), play(answer.get(), link, givesUp));
+    } catch (RuntimeException | OutOfMemoryError | StackOverflowError failure) {
+      // One student's commands must not cost the marks of all others.
+      return new Mark(
+          Result.UNDECIDED, answer, List.of(), List.of("its run ended with an error: " + failure));
+    }
+  }
+
+  private static Mark invalid(String why) {
+    return new Mark(Result.INVALID, Optional.empty(), List.of(), List.of(why));
+  }
+
+  /** Returns the part of a file that decides the start, in one spelling. */
+  private static String withoutExercise(ScenarioSpec file) {
+    return ScenarioWriter.write(
+        ScenarioSpec.on(file.cluster(), "start")
+            .seed(file.seed())
+            .settings(file.settings())
+            .network(file.network())
+            .disk(file.disk())
+            .clocks(file.clocks())
+            .containers(file.containers())
+            .files(file.files())
+            .steps(file.steps())
+            .build());
+  }
+
+  /** The teacher may reword the texts after handing an exercise out. */
+  private Mark withRulesOf(Exercise theirs, Mark mark) {
+    if (rules(theirs).equals(rules(exercise))) {
+      return mark;
+    }
+    var remarks = new ArrayList<>(List.of("it has other goals or rules than your exercise"));
+    remarks.addAll(mark.remarks());
+    return new Mark(Result.FAILED, mark.answer(), mark.met(), remarks);
+  }
+
+  private static List<Object> rules(Exercise exercise) {
+    return List.of(
+        exercise.goals().stream()
+            .map(goal -> List.of(goal.always(), goal.condition().expression()))
+            .toList(),
+        exercise.staysNanos(),
+        exercise.faults(),
+        exercise.gone());
+  }
+
+  private Mark play(Exercise.Answer answer, ScenarioLink link, BooleanSupplier givesUp) {
+    ScenarioSpec answered = scenario.with(exercise.answeredBy(answer));
+    ScenarioRun run = ScenarioRun.open(answered, RunSettings.DEFAULT);
+    Optional<String> hash = Optional.empty();
+    do {
+      if (hash.isEmpty() && run.stage().nextNanos() > answer.untilNanos()) {
+        hash = Optional.of(run.stage().traceHash());
+      }
+      if (givesUp.getAsBoolean()) {
+        String why =
+            "its run takes too long, and was stopped at %s; run its link alone to wait for it"
+                .formatted(VirtualTimes.clock(run.stage().nowNanos()));
+        return new Mark(Result.UNDECIDED, Optional.of(answer), List.of(), List.of(why));
+      }
+    } while (run.step());
+
+    RunVerdict verdict = RunVerdict.of(answered, run.end());
+    var met = new ArrayList<String>();
+    var remarks = new ArrayList<String>();
+    List<Criterion> goals = exercise.goals();
+    for (RunVerdict.Entry entry : verdict.entries()) {
+      Optional<Criterion> goal =
+          goals.stream()
+              .filter(one -> ExerciseVerdict.title(one).equals(entry.check().name()))
+              .findFirst();
+      if (entry.passed()) {
+        goal.ifPresent(one -> met.add(one.text()));
+      } else if (goal.isPresent() || entry.failed()) {
+        remarks.add(describe(entry, goal));
+      }
+    }
+    if (link.hash().isPresent() && hash.isPresent() && !link.hash().equals(hash)) {
+      remarks.add(
+          "this is not exactly the run that the student saw; the link was edited, or made with"
+              + " another version ("
+              + link.by().orElse("unknown")
+              + ")");
+    }
+    boolean passed = verdict.held() && met.size() == goals.size();
+    Result other = verdict.word().equals("failed") ? Result.FAILED : Result.UNDECIDED;
+    return new Mark(passed ? Result.PASSED : other, Optional.of(answer), met, remarks);
+  }
+
+  private static String describe(RunVerdict.Entry entry, Optional<Criterion> goal) {
+    if (!entry.failed()) {
+      return "not judged: %s (%s)"
+          .formatted(goal.orElseThrow().text(), entry.untested().orElse(""));
+    }
+    String time = VirtualTimes.clock(entry.check().timeNanos().orElseThrow());
+    return goal.map(one -> (one.always() ? "lost at " + time : "not met") + ": " + one.text())
+        .orElseGet(
+            () ->
+                "\"%s\" failed at %s: %s"
+                    .formatted(entry.check().name(), time, Prose.oneLine(entry.check().detail())));
+  }
+}

@@ -1,0 +1,141 @@
+package dev.swarmsim.server.saved;
+
+import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Expectations;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.ScenarioFiles;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Gives a saved session what its opened scenario asks for: the name, the description, the
+ * expectations, also those of steps, and the steps that are still to come. Whoever receives a
+ * failure and tries a remedy then sends back the same question.
+ */
+final class OpenedParts {
+  private final ScenarioSpec opened;
+  private final StageHistory history;
+  private final List<Step> steps;
+  private boolean hasLaterSteps;
+
+  private OpenedParts(ScenarioSpec saved, ScenarioSpec opened, StageHistory history) {
+    this.opened = opened;
+    this.history = history;
+    this.steps = new ArrayList<>(saved.steps());
+  }
+
+  /**
+   * @param saved the session with its exact times
+   * @param notes receives what the result keeps or lacks
+   */
+  static ScenarioSpec addTo(
+      ScenarioSpec saved,
+      ScenarioSpec opened,
+      StageHistory history,
+      ScenarioParser parser,
+      List<String> notes) {
+    var parts = new OpenedParts(saved, opened, history);
+    for (int i = 0; i < opened.steps().size(); i++) {
+      Step step = opened.steps().get(i);
+      parts.restore(step, step.id().orElse("step " + (i + 1)));
+    }
+    ScenarioSpec whole = parts.scenario(saved);
+    Optional<String> problem = ScenarioWriter.problem(whole, parser);
+    if (problem.isPresent()) {
+      notes.add(
+          "left out: the expectations and later steps of the opened scenario, because "
+              + problem.get());
+      return saved;
+    }
+    if (parts.hasLaterSteps) {
+      notes.add("kept: the later steps and the files of the opened scenario, with any secrets");
+    }
+    return whole;
+  }
+
+  private void restore(Step written, String id) {
+    List<FaultBegan> runs = history.began.stream().filter(one -> one.id().equals(id)).toList();
+    runs.forEach(run -> restorePast(written, run));
+    // A step that has found no target has not begun, and finds none again.
+    if (runs.isEmpty()) {
+      hasLaterSteps = true;
+      steps.add(written);
+    }
+  }
+
+  /** Keeps the saved command, in which targets are resolved and secrets are hidden. */
+  private void restorePast(Step written, FaultBegan run) {
+    Optional<String> id = written.id().filter(own -> written.when().isEmpty());
+    for (int i = 0; i < steps.size(); i++) {
+      Step saved = steps.get(i);
+      Optional<Action> action = merged(saved.action(), run.action());
+      if (saved.atNanos() == run.timeNanos() && saved.line() == 0 && action.isPresent()) {
+        // Its line marks it as restored.
+        steps.set(
+            i,
+            new Step(
+                id.or(saved::id),
+                saved.atNanos(),
+                action.get(),
+                saved.forNanos(),
+                written.line(),
+                written.mayFail()));
+        return;
+      }
+    }
+    if (!(run.action() instanceof Fault || run.action() instanceof Action.Command)) {
+      steps.add(
+          new Step(
+              id,
+              run.timeNanos(),
+              run.action(),
+              run.forNanos(),
+              written.line(),
+              written.mayFail()));
+    }
+  }
+
+  private static Optional<Action> merged(Action saved, Action written) {
+    if (saved instanceof Action.Command typed && written instanceof Action.Command expected) {
+      if (expected.isShell() && !typed.isShell() && typed.on().equals(expected.on())) {
+        // A plain line was saved as the step of its one command.
+        return Optional.of(expected.with(typed.on(), typed.program() + " " + typed.command()));
+      }
+      boolean same = typed.program().equals(expected.program()) && typed.on().equals(expected.on());
+      return same ? Optional.of(expected.with(typed.on(), typed.command())) : Optional.empty();
+    }
+    return saved.getClass().equals(written.getClass()) ? Optional.of(saved) : Optional.empty();
+  }
+
+  private ScenarioSpec scenario(ScenarioSpec saved) {
+    steps.sort(Comparator.comparingLong(Step::atNanos));
+    var files = new TreeMap<>(saved.files().inline());
+    if (hasLaterSteps) {
+      opened.files().inline().forEach(files::putIfAbsent);
+    }
+    ScenarioSpec.Builder whole =
+        saved
+            .but()
+            .name(opened.name())
+            .about(opened.about())
+            .steps(steps)
+            .files(new ScenarioFiles(files, Optional.empty()))
+            .workload(opened.workload())
+            .liveness(opened.liveness())
+            .verdict(opened.verdict());
+    if (!opened.expect().equals(Expectations.none())
+        || hasLaterSteps
+        || opened.replay().isPresent()) {
+      whole.expect(opened.expect()).seen(opened.seen()).replay(opened.replay());
+    }
+    return whole.endsNanos(Math.max(saved.endsNanos(), opened.endsNanos())).build();
+  }
+}

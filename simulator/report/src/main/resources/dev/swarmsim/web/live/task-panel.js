@@ -1,0 +1,182 @@
+// The task of the scenario in view: its goals with their present state, and for an exercise its hints and its cause.
+/** @import {LivePage} from "./live-page.js" */
+import {progressOf, saveProgress} from "../course/progress.js";
+import {rich} from "../course/review.js";
+import {differs, html, setChildren, setText, spoken} from "../ui/dom.js";
+import {SECOND, clockText, plural} from "../ui/format.js";
+import {glyph} from "../ui/icons.js";
+
+/** @typedef {{text: string, state: "met" | "open" | "lost", values: string, always?: boolean, at?: number}} Goal */
+
+/**
+ * As LiveTask.java writes it. Only an exercise has the fields from `title` on.
+ *
+ * @typedef {object} Task
+ * @property {string} name
+ * @property {string} about
+ * @property {Goal[]} goals
+ * @property {string} [title]
+ * @property {number} stays how long all goals must be met
+ * @property {number} [metFor]
+ * @property {boolean} solved
+ * @property {number} lines how many have been typed
+ * @property {string[]} hints
+ * @property {string[]} faults
+ * @property {string[]} gone
+ * @property {{by: string, hints: number}} [answer] the one that the scenario came with
+ * @property {string} [cause]
+ * @property {string[]} [steps] absent while the cause is hidden
+ */
+
+const POLL_MILLIS = 400;
+/** An exercise pauses while the student reads or is away, since a reload and the marking repeat all its time. */
+const IDLE_MILLIS = 120_000;
+/** The wait for goals to stay met passes in such pieces. */
+const PIECE = 6 * SECOND;
+const LOOKS = /** @type {const} */ ({met: ["good", "check", "met"], open: ["none", "wait", "not met yet"], lost: ["bad", "cross", "failed"]});
+
+export class TaskPanel {
+  /** @type {Task | null} */
+  task = null;
+  /** How many hints have been shown. */
+  hints = 0;
+  /** Called when a hint is opened. */
+  onHint = () => {};
+  /**
+   * What the site adds for an exercise.
+   *
+   * @type {{share: () => unknown, restart: () => unknown} | null}
+   */
+  actions = null;
+  #page;
+  #element = /** @type {HTMLElement} */ (document.getElementById("task"));
+  #head = html("header");
+  #goals = html("ul", {class: "task-goals", "aria-label": "Goals"});
+  #status = html("p", {class: "task-status", role: "status"});
+  #hints = html("div", {class: "task-hints", "aria-live": "polite"});
+  #past = html("div");
+  #buttons = html("footer");
+  #world = "";
+  #timer = 0;
+  #requests = 0;
+  #activeMillis = performance.now();
+
+  /** @param {LivePage} page */
+  constructor(page) {
+    this.#page = page;
+    this.#element.append(this.#head, this.#goals, this.#status, this.#past, this.#hints, this.#buttons);
+    for (const type of ["pointerdown", "keydown"]) document.addEventListener(type, () => { this.#activeMillis = performance.now(); });
+  }
+
+  get isExercise() { return !!this.task?.title; }
+
+  /** Follows the branch in view. A world gets its task at its start or never. */
+  async refresh() {
+    const page = this.#page, {world, speed} = page.state, request = ++this.#requests;
+    if (world === this.#world && !this.task) return;
+    clearTimeout(this.#timer);
+    const {ok, text} = await page.get("task");
+    if (request !== this.#requests) return;
+    if (ok) this.#accept(JSON.parse(text), world);
+    if (!this.task || Number(speed) === 0) return;
+    this.#timer = setTimeout(() => this.#moveClock().then(() => this.refresh()), POLL_MILLIS);
+  }
+
+  async #moveClock() {
+    const {task} = this, page = this.#page, {following, automatic} = page.player;
+    if (!task?.title || Number(page.state.speed) === 0) return;
+    if (task.metFor !== undefined && !task.solved) {
+      if (following && automatic) await page.post(`skip?for=${PIECE}us`);
+    } else if (performance.now() - this.#activeMillis > IDLE_MILLIS && !page.terminal.busy) {
+      await page.post("pause");
+    }
+  }
+
+  /**
+   * @param {Task} task has no name if there is none
+   * @param {string} world
+   */
+  #accept(task, world) {
+    if (task.name !== this.task?.name) this.hints = 0;
+    this.hints = Math.max(this.hints, task.answer?.hints ?? 0);
+    this.#world = world;
+    // A shared experiment asks for nothing: its expectations only repeat what its sender saw.
+    this.task = task.about || task.goals?.length && task.name !== "experiment" ? task : null;
+    if (task.solved && !task.answer) saveProgress(task.name, {...progressOf(task.name), done: true});
+    this.#element.hidden = !this.task;
+    document.body.classList.toggle("exercise", this.isExercise);
+    if (this.task) this.#draw(this.task);
+    this.#page.player.draw();
+  }
+
+  /** @param {Task} task */
+  #draw(task) {
+    const {name, title, about, goals, answer, steps, cause} = task;
+    if (differs(this.#head, name, title, about, answer)) {
+      setChildren(this.#head,
+        title && html("small", {}, answer ? `Exercise · the answer ${answer.by ? `of ${answer.by}` : "in this link"}` : "Exercise"),
+        html("h2", {}, title ?? name), html("p", {}, rich(about)), title && rules(task));
+    }
+    if (differs(this.#goals, goals)) setChildren(this.#goals, goals.map(goal => goalView(goal, !!title)));
+    const [tone, status] = statusOf(task, Number(this.#page.state.speed) === 0);
+    this.#status.className = `task-status tone-${tone}`;
+    setText(this.#status, status);
+    if (differs(this.#past, name, steps, cause)) {
+      setChildren(this.#past, cause && html("p", {}, html("b", {}, "The cause: "), rich(cause)),
+        !!steps?.length && html("details", {}, html("summary", {}, "What has happened before"), html("ol", {}, steps.map(step => html("li", {}, step)))));
+    }
+    this.#drawHelp(task);
+  }
+
+  /** @param {Task} task */
+  #drawHelp(task) {
+    const {title, hints = [], solved} = task, {actions} = this, shown = hints.slice(0, this.hints);
+    if (differs(this.#hints, shown)) setChildren(this.#hints, shown.map((hint, index) => html("p", {}, html("b", {}, `Hint ${index + 1}: `), rich(hint))));
+    if (!differs(this.#buttons, title, shown.length, hints.length, solved, !!actions)) return;
+    /** @type {(id: string, label: string, onclick: () => unknown, primary?: boolean) => HTMLElement} */
+    const button = (id, label, onclick, primary) => html("button", {type: "button", id, class: primary && "primary", onclick}, label);
+    const hint = () => {
+      this.hints++;
+      this.#drawHelp(this.task ?? task);
+      this.#hints.lastElementChild?.scrollIntoView({block: "nearest"});
+      document.getElementById("hint")?.focus({preventScroll: true});
+      this.onHint();
+    };
+    setChildren(this.#buttons,
+      !solved && shown.length < hints.length && button("hint", `Hint ${shown.length + 1} of ${hints.length}`, hint),
+      title && actions && [button("start-again", "Start again", actions.restart), button("hand-in", "Hand in", actions.share, solved)]);
+  }
+}
+
+/** @param {Task} task */
+function rules({faults, gone}) {
+  const list = new Intl.ListFormat("en-GB");
+  return html("p", {class: "task-note"}, "Type the commands of a real cluster into the terminal.",
+    faults.length > 0 && ` You may also use ${faults.length > 1 ? "the faults" : "the fault"} ${list.format(faults)}.`,
+    gone.length > 0 && ` ${list.format(gone)} cannot come back.`);
+}
+
+/**
+ * @param {Goal} goal
+ * @param {boolean} ofExercise
+ */
+function goalView({text, state, values, always, at}, ofExercise) {
+  const [tone, icon, word] = LOOKS[state], facts = values.replace(/^.*?: /, "");
+  const note = state === "lost" ? `Failed at ${clockText(at ?? 0)}: ${facts}` : state === "open" ? facts : always ? "so far" : "";
+  return html("li", {class: `tone-${tone}`, "data-state": state}, glyph(icon),
+    html("span", {}, ofExercise ? rich(text) : text, spoken(`: ${word}.`), note && html("small", {}, note)));
+}
+
+/**
+ * @param {Task} task
+ * @param {boolean} paused
+ * @returns {[tone: string, text: string]}
+ */
+function statusOf({title, goals, solved, metFor, stays}, paused) {
+  const count = `${goals.filter(({state}) => state === "met").length} of ${plural(goals.length, "goal")} met.`;
+  if (!title) return ["none", ""];
+  if (solved) return ["good", "Solved."];
+  if (goals.some(({state}) => state === "lost")) return ["bad", "A goal has failed for good. Go back in the timeline to before that, or start again."];
+  if (metFor !== undefined) return ["tight", `All goals are met, and must stay so for ${Math.ceil((stays - metFor) / SECOND)} s more.${paused ? " Press Play." : ""}`];
+  return ["none", paused ? `${count} Time stands still until you type or press Play.` : count];
+}

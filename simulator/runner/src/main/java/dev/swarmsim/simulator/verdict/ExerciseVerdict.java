@@ -1,0 +1,176 @@
+package dev.swarmsim.simulator.verdict;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.evaluator.Scorecard;
+import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.steps.Ledger;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.CheckResult.Outcome;
+import dev.swarmsim.simulator.scenario.Claim;
+import dev.swarmsim.simulator.scenario.Criterion;
+import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.text.VirtualTimes;
+import dev.swarmsim.simulator.time.EventQueue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Judges the answer to an exercise. Without one, it tests the exercise: its solution must solve it,
+ * and waiting must not.
+ */
+public final class ExerciseVerdict {
+  static final String NOT_BY_WAITING = "the exercise is not solved by waiting";
+
+  private static final String GOAL = "goal: ";
+
+  /** Longer than Kubernetes waits for a lost node, and then for a back-off. */
+  private static final long WAIT_NANOS = TimeUnit.MINUTES.toNanos(12);
+
+  /** The pause before each line of a solution. */
+  private static final long TYPING_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final SimStage stage;
+  private final Exercise exercise;
+  private final Ledger ledger;
+  private final EventQueue queue;
+  private final List<Integer> numbers = new ArrayList<>();
+  private Optional<ExercisePlay> play = Optional.empty();
+  private boolean handedIn;
+  private boolean waited;
+
+  ExerciseVerdict(SimStage stage, Exercise exercise, Ledger ledger) {
+    this.stage = stage;
+    this.exercise = exercise;
+    this.ledger = ledger;
+    this.queue = stage.cluster().infrastructure().queue();
+    exercise.goals().forEach(goal -> numbers.add(ledger.enter(title(goal), goal.line())));
+    queue.instants().atEndOf(exercise.startNanos(), this::start);
+  }
+
+  /** Returns the name of a goal's check. */
+  public static String title(Criterion goal) {
+    return GOAL + Prose.oneLine(goal.text());
+  }
+
+  private void start() {
+    play = Optional.of(new ExercisePlay(stage, exercise));
+    for (String machine : exercise.gone()) {
+      if (stage.cluster().infrastructure().machine(machine).powered()) {
+        ledger.fail(
+            ledger.enter(machine + " is gone", 0),
+            stage.nowNanos(),
+            "it has power at the start; crash it in a step");
+      }
+    }
+    exercise.answer().ifPresentOrElse(answer -> handIn(answer.untilNanos(), 0), () -> solve(0));
+  }
+
+  private void solve(int index) {
+    if (index == exercise.solution().size()) {
+      handIn(stage.nowNanos(), index == 0 ? 0 : WAIT_NANOS);
+      return;
+    }
+    Exercise.Line line = exercise.solution().get(index);
+    queue
+        .instants()
+        .atEndOf(
+            stage.nowNanos() + TYPING_NANOS,
+            () -> {
+              CompletableFuture<?> unused =
+                  play.orElseThrow()
+                      .repeat(line.machine(), line.text())
+                      .result()
+                      .thenRun(() -> solve(index + 1));
+            });
+  }
+
+  private void handIn(long atNanos, long waitNanos) {
+    queue.instants().atEndOf(atNanos, () -> handedIn = true);
+    queue.instants().atEndOf(atNanos + waitNanos, () -> waited = true);
+  }
+
+  /** Goals that are met when an answer is handed in get the time to prove that they stay. */
+  boolean isDecided() {
+    if (!handedIn || queue.nextNanos() <= stage.nowNanos()) {
+      return false;
+    }
+    Scorecard goals = play.orElseThrow().goals();
+    return play.get().isSolved() || goals.isLost() || (waited && goals.metForNanos().isEmpty());
+  }
+
+  /** Decides the goals at the end of a complete run. */
+  void close(ScenarioSpec scenario, PassReview review) {
+    boolean tried = exercise.answer().isPresent() || !exercise.solution().isEmpty();
+    List<Scorecard.Standing> standings = play.orElseThrow().goals().standings();
+    boolean tooShort =
+        standings.stream().allMatch(Scorecard.Standing::met) && !play.get().isSolved();
+    for (int i = 0; i < standings.size(); i++) {
+      if (!tried) {
+        ledger.decide(
+            numbers.get(i),
+            Outcome.UNDECIDED,
+            stage.nowNanos(),
+            "nothing shows that it can be met; give the exercise a solution");
+      } else if (tooShort) {
+        String stays = Durations.format(exercise.staysNanos());
+        ledger.fail(numbers.get(i), stage.nowNanos(), "the goals were not met for " + stays);
+      } else {
+        decide(numbers.get(i), standings.get(i), review);
+      }
+    }
+    if (exercise.answer().isEmpty()) {
+      testWaiting(scenario);
+    }
+  }
+
+  private void decide(int number, Scorecard.Standing goal, PassReview review) {
+    ledger.decide(
+        number,
+        goal.met() ? Outcome.HELD : Outcome.BROKEN,
+        goal.lostNanos().orElse(stage.nowNanos()),
+        goal.values());
+    if (goal.met()) {
+      review.review(Claim.always(0, Long.MAX_VALUE, goal.criterion().condition()), number);
+    }
+  }
+
+  private void testWaiting(ScenarioSpec scenario) {
+    long untilNanos = exercise.startNanos() + WAIT_NANOS + exercise.staysNanos();
+    ScenarioRun idle =
+        ScenarioRun.open(
+            scenario.with(exercise.answeredBy(new Exercise.Answer("", 0, untilNanos, List.of()))),
+            RunSettings.DEFAULT);
+    ExerciseVerdict other = idle.exercise().orElseThrow();
+    while (!other.wasSolved() && idle.step()) {
+      // Nothing is typed.
+    }
+    String time = VirtualTimes.clock(idle.stage().nowNanos());
+    boolean solved = other.wasSolved();
+    Optional<String> broken =
+        idle.end().checks().stream()
+            .filter(check -> check.outcome() == Outcome.BROKEN)
+            .map(CheckResult::name)
+            .filter(name -> !name.startsWith(GOAL))
+            .findFirst();
+    String result =
+        solved
+            ? "it is solved"
+            : broken.map(name -> "\"" + name + "\" has failed").orElse("it is still not solved");
+    ledger.decide(
+        ledger.enter(NOT_BY_WAITING, 0),
+        solved || broken.isPresent() ? Outcome.BROKEN : Outcome.HELD,
+        stage.nowNanos(),
+        "without any command, %s at %s".formatted(result, time));
+  }
+
+  private boolean wasSolved() {
+    return play.isPresent() && play.get().wasSolved();
+  }
+}

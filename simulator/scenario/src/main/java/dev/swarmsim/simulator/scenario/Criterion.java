@@ -1,0 +1,13 @@
+package dev.swarmsim.simulator.scenario;
+
+import dev.swarmsim.simulator.scenario.expression.Condition;
+
+/**
+ * A goal of an exercise, or something that earns a point in a lesson.
+ *
+ * <p>Internal: not a supported API.
+ *
+ * @param always whether the condition must hold all the time, or only in the end
+ * @param line its line in the file, from 1
+ */
+public record Criterion(String text, Condition condition, boolean always, int line) {}
