@@ -6,6 +6,7 @@ about: >-
 cluster: {orchestrator: kubernetes, static-pods: true, control-planes: 1, workers: 2}
 steps:
   - {at: 10s, kubectl: create deployment shop --image nginx --replicas 2}
+  - {at: 11s, kubectl: expose deployment shop --port 80 --type NodePort}
   - {at: 25s, on: cp1, shell: "sed -i 's/--bind-address/--bind-adress/' /etc/kubernetes/manifests/kube-scheduler.yaml"}
   - {at: 26s, on: cp1, shell: "sed -i '/--etcd-servers/s/2379/2397/' /etc/kubernetes/manifests/kube-apiserver.yaml"}
 exercise:

@@ -6,6 +6,7 @@ about: >-
 cluster: {orchestrator: kubernetes, static-pods: true, control-planes: 3, workers: 2, spare: 1}
 steps:
   - {at: 10s, kubectl: create deployment shop --image nginx --replicas 2}
+  - {at: 11s, kubectl: expose deployment shop --port 80 --type NodePort}
   - {at: 25s, crash: cp3}
 exercise:
   title: Replace a control plane

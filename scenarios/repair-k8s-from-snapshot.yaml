@@ -6,6 +6,7 @@ about: >-
 cluster: {orchestrator: kubernetes, static-pods: true, control-planes: 1, workers: 2}
 steps:
   - {at: 10s, kubectl: create deployment shop --image nginx --replicas 2}
+  - {at: 11s, kubectl: expose deployment shop --port 80 --type NodePort}
   - {at: 25s, on: cp1, etcdctl: snapshot save /root/first.db}
   - {at: 30s, kubectl: create deployment orders --image redis}
   - {at: 45s, on: cp1, etcdctl: snapshot save /root/backup.db}
@@ -17,9 +18,9 @@ exercise:
   goals:
     - {text: The cluster accepts changes, if: writable}
     - {text: The shop has four pods, if: ready(shop) == 4}
-    - {text: The deployment `orders` is back, if: writable and replicas(orders) == 1}
-    - {text: No pod runs that the restored cluster does not know, if: writable and running(debug) <= replicas(debug)}
-    - {text: The orders are never lost; redis keeps them in memory, always: running(orders) > 0}
+    - {text: The deployment `orders` is back with its pod, if: writable and replicas(orders) == 1 and ready(orders) == 1}
+    - {text: The pod of `debug` is gone; no snapshot knows it, if: running(debug) == 0}
+    - {text: The pod of `orders` is never stopped or replaced; redis keeps the orders in memory, always: running(orders) == 1}
   hints:
     - A colleague has stopped etcd by moving `etcd.yaml` to `/root`. `etcdutl snapshot status FILE -w table` shows which snapshot is the newer one.
     - "`etcdutl snapshot restore FILE --data-dir /var/lib/etcd` writes the data. etcd starts when its manifest is back in `/etc/kubernetes/manifests`."

@@ -2,14 +2,18 @@ scenario: 1
 name: repair-k8s-lost-quorum
 about: >-
   The control planes cp2 and cp3 are gone for good. Bring etcd back from cp1, and let the new machines n1
-  and n2 join it. Once three members run, cp1 is rebooted as a test, and the repair must survive that.
+  and n2 join it. Whenever it has three members again, cp1 is rebooted as a test, and the repair must survive that.
 cluster: {orchestrator: kubernetes, static-pods: true, control-planes: 3, workers: 2, spare: 2}
 steps:
   - {at: 10s, kubectl: create deployment shop --image nginx --replicas 2}
+  - {at: 11s, kubectl: expose deployment shop --port 80 --type NodePort}
   - {at: 25s, crash: [cp2, cp3]}
-  - {at: 30s, when: {that: reachable(control-planes) == 3, after: 30s}, shutdown: cp1, for: 20s}
+  # The condition stays true while cp1 reboots. It comes true again only if the repair has to be repeated.
+  - {at: 30s, when: {that: control-planes == 3 and up(control-planes) >= 2, after: 30s, times: 100}, shutdown: cp1, for: 20s}
+  - {when: {that: control-planes == 3 and up(control-planes) >= 2, after: 30s, times: 100}, on: w1, may-fail: true,
+     shell: "# The test begins: cp1 is rebooted now. Do all goals come back?"}
 exercise:
-  title: Two control planes are gone for good
+  title: Only one member of etcd is left
   start: 40s
   goals:
     - {text: The cluster accepts changes, if: writable}

@@ -8,7 +8,7 @@ steps:
   - {at: 10s, on: m1, docker: "service create --quiet --name shop --replicas 6 -p 8080:80 nginx"}
   - {at: 30s, crash: [m2, m3]}
 exercise:
-  title: Two managers are gone for good
+  title: Only one manager is left
   start: 1m
   goals:
     - {text: The swarm accepts changes, if: writable}

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import {after, test} from "node:test";
-import {deflateSync, gunzipSync, gzipSync} from "node:zlib";
+import {deflateSync, gunzipSync, gzipSync, inflateSync} from "node:zlib";
 import {DrivenBrowser, ENTER} from "./driven-browser.mjs";
 import {readSite, serve} from "./static-server.mjs";
 
@@ -115,11 +115,17 @@ test("a reload continues an experiment, with the same run", async t => {
   const [id] = (await read("#output")).match(/\w{25}/);
   await command("crash m2");
   await find(".stage-room", "no power");
-  await stored("work", "crash m2");
+  await type("#docker-line", `ssh w1${ENTER}`);
+  await browser.until(() => document.getElementById("docker-node").value === "w1");
+  await command("sleep 1000");
+  await stored("work", "sleep 1000");
 
   await browser.go(`${own.url}live.html`);
   await find("#link-banner", "Your work continues");
   await find("#output", id);
+  assert.equal(await read("#docker-node"), "w1");
+  await click("#interrupt");
+  await find("#output", "^C");
   await find(".stage-room", "no power");
 });
 
@@ -148,6 +154,9 @@ test("an exercise is solved across a reload, and its link shows the teacher what
   await find("#output", "m5 demoted");
   assert.equal(await run(() => document.querySelector("#link-banner.warning")), null);
   await picture("answer");
+  const answer = inflateSync(Buffer.from(link.split("scenario=")[1], "base64url")).toString();
+  await browser.go(linkTo(answer.replace("up(managers) == managers", "true")));
+  await find("#link-banner", "is not this site's exercise");
   await browser.go(site.url);
   await find(".course-lesson.done", "Solved");
 });

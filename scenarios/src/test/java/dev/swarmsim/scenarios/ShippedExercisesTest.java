@@ -137,7 +137,7 @@ class ShippedExercisesTest {
             "repair-swarm-from-backup",
             RESTORE_SWARM.formatted("02")
                 + "m1 sleep 60; docker service create --name orders --replicas 2 redis",
-            "orders are never lost"),
+            "stopped or replaced"),
         arguments(
             "repair-k8s-after-an-edit",
             "cp1 sed -i s/2397/2379/ /etc/kubernetes/manifests/kube-apiserver.yaml\n"
@@ -171,11 +171,32 @@ class ShippedExercisesTest {
                 + JOIN_TWO,
             "three members"),
         arguments(
+            "repair-k8s-lost-quorum",
+            """
+            cp1 sed -i '/^ *- etcd$/a\\    - --force-new-cluster' /etc/kubernetes/manifests/etcd.yaml
+            cp1 until pgrep -a etcd | grep -q force-new-cluster; do sleep 5; done; sleep 5
+            """
+                + JOIN_TWO
+                + "cp1 sleep 150; ssh n1 kubeadm reset -f; ssh n2 kubeadm reset -f; kubectl delete"
+                + " node n1 n2\n"
+                + JOIN_COMMAND
+                + "cp1 ssh n1 $join && ssh n2 $join",
+            "three members"),
+        arguments(
+            "repair-k8s-from-snapshot",
+            RESTORE_ETCD.formatted("first.db")
+                + SCALE.formatted(2)
+                + "cp1 kubectl create deployment orders --image redis; kubectl create deployment"
+                + " debug --image nginx\n"
+                + "cp1 sleep 300\n"
+                + SCALE.formatted(4),
+            "is back with its pod"),
+        arguments(
             "repair-k8s-from-snapshot",
             RESTORE_ETCD.formatted("first.db --bump-revision 1000000 --mark-compacted")
                 + SCALE.formatted(4)
                 + "cp1 sleep 60; kubectl create deployment orders --image redis",
-            "orders are never lost"));
+            "stopped or replaced"));
   }
 
   @Test

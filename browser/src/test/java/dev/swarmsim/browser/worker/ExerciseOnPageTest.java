@@ -135,6 +135,7 @@ class ExerciseOnPageTest {
             "lacks: web",
             "restart: m2")
         .forEach(part -> assertTrue(text.contains(part), part + " in " + text));
+    assertFalse(text.contains("left out"), text);
     assertEquals("failed", page.send("POST verdict", text).json().get("verdict"));
     assertTrue(page.send("GET task").text().contains("\"state\":\"lost\""));
   }

@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Gives a saved session what its opened scenario asks for: the name, the description, the
@@ -24,6 +26,8 @@ final class OpenedParts {
   private final ScenarioSpec opened;
   private final StageHistory history;
   private final List<Step> steps;
+  private final Set<Integer> restored = new TreeSet<>();
+  private final List<String> outdatedNotes = new ArrayList<>();
   private boolean hasLaterSteps;
 
   private OpenedParts(ScenarioSpec saved, ScenarioSpec opened, StageHistory history) {
@@ -55,6 +59,7 @@ final class OpenedParts {
               + problem.get());
       return saved;
     }
+    notes.removeIf(note -> parts.outdatedNotes.stream().anyMatch(note::startsWith));
     if (parts.hasLaterSteps) {
       notes.add("kept: the later steps and the files of the opened scenario, with any secrets");
     }
@@ -67,6 +72,7 @@ final class OpenedParts {
     // A step that has found no target has not begun, and finds none again.
     if (runs.isEmpty()) {
       hasLaterSteps = true;
+      restored.add(steps.size());
       steps.add(written);
     }
   }
@@ -77,8 +83,7 @@ final class OpenedParts {
     for (int i = 0; i < steps.size(); i++) {
       Step saved = steps.get(i);
       Optional<Action> action = merged(saved.action(), run.action());
-      if (saved.atNanos() == run.timeNanos() && saved.line() == 0 && action.isPresent()) {
-        // Its line marks it as restored.
+      if (saved.atNanos() == run.timeNanos() && action.isPresent() && restored.add(i)) {
         steps.set(
             i,
             new Step(
@@ -92,6 +97,8 @@ final class OpenedParts {
       }
     }
     if (!(run.action() instanceof Fault || run.action() instanceof Action.Command)) {
+      restored.add(steps.size());
+      outdatedNotes.add("left out: " + SessionSteps.query(run.action()));
       steps.add(
           new Step(
               id,

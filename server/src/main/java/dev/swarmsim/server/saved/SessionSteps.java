@@ -73,12 +73,16 @@ final class SessionSteps {
         case Action.Command command -> addCommand(input, command);
         case Fault fault -> keep(input, neededId(input.step), fault, false);
         case Action.Shuffle shuffle -> keep(input, Optional.empty(), shuffle, false);
-        default -> omissions.add("the query \"" + input.step.action() + "\"");
+        default -> omissions.add(query(input.step.action()));
       }
     }
     if (problem().isPresent()) {
       keepValidSteps();
     }
+  }
+
+  static String query(Action action) {
+    return "the query \"" + action + "\"";
   }
 
   /** A plain line is saved as its one command or fault, and any other line as it was typed. */

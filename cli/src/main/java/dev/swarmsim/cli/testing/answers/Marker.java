@@ -30,11 +30,14 @@ final class Marker {
   }
 
   /**
-   * @param met the texts of the goals that are met
+   * @param met the texts of the goals that are met; empty if they were not judged
    * @param remarks why it has not passed, and what else the teacher should know
    */
   record Mark(
-      Result result, Optional<Exercise.Answer> answer, List<String> met, List<String> remarks) {}
+      Result result,
+      Optional<Exercise.Answer> answer,
+      Optional<List<String>> met,
+      List<String> remarks) {}
 
   private final ScenarioSpec scenario;
   private final Exercise exercise;
@@ -69,7 +72,7 @@ final class Marker {
           theirs.name().equals(scenario.name())
               ? "it has another start than your exercise: another cluster, seed or steps"
               : "it belongs to another exercise, " + theirs.name();
-      return new Mark(Result.FAILED, answer, List.of(), List.of(why));
+      return new Mark(Result.FAILED, answer, Optional.empty(), List.of(why));
     } else if (answer.isEmpty()) {
       return invalid("it is the link to the exercise itself, without an answer");
     }
@@ -78,12 +81,15 @@ final class Marker {
     } catch (RuntimeException | OutOfMemoryError | StackOverflowError failure) {
       // One student's commands must not cost the marks of all others.
       return new Mark(
-          Result.UNDECIDED, answer, List.of(), List.of("its run ended with an error: " + failure));
+          Result.UNDECIDED,
+          answer,
+          Optional.empty(),
+          List.of("its run ended with an error: " + failure));
     }
   }
 
   private static Mark invalid(String why) {
-    return new Mark(Result.INVALID, Optional.empty(), List.of(), List.of(why));
+    return new Mark(Result.INVALID, Optional.empty(), Optional.empty(), List.of(why));
   }
 
   /** Returns the part of a file that decides the start, in one spelling. */
@@ -133,7 +139,7 @@ final class Marker {
         String why =
             "its run takes too long, and was stopped at %s; run its link alone to wait for it"
                 .formatted(VirtualTimes.clock(run.stage().nowNanos()));
-        return new Mark(Result.UNDECIDED, Optional.of(answer), List.of(), List.of(why));
+        return new Mark(Result.UNDECIDED, Optional.of(answer), Optional.empty(), List.of(why));
       }
     } while (run.step());
 
@@ -161,7 +167,7 @@ final class Marker {
     }
     boolean passed = verdict.held() && met.size() == goals.size();
     Result other = verdict.word().equals("failed") ? Result.FAILED : Result.UNDECIDED;
-    return new Mark(passed ? Result.PASSED : other, Optional.of(answer), met, remarks);
+    return new Mark(passed ? Result.PASSED : other, Optional.of(answer), Optional.of(met), remarks);
   }
 
   private static String describe(RunVerdict.Entry entry, Optional<Criterion> goal) {

@@ -108,14 +108,14 @@ public final class Marking {
     Marker.Mark mark = row.mark();
     Paint paint = sink.paint(context);
     String word = "%-10s".formatted(Prose.word(mark.result()));
+    String goals = Prose.count(exercise().goals().size(), "goal");
     String figures =
         mark.answer()
             .map(
                 answer ->
-                    "%s of %s, %s, %s"
+                    "%s%s, %s"
                         .formatted(
-                            mark.met().size(),
-                            Prose.count(exercise().goals().size(), "goal"),
+                            mark.met().map(met -> met.size() + " of " + goals + ", ").orElse(""),
                             Prose.count(answer.lines().size(), "line"),
                             Prose.count(answer.hints(), "hint")))
             .orElse("");
@@ -155,7 +155,7 @@ public final class Marking {
         .put("name", row.name())
         .put("place", row.place())
         .put("result", Prose.word(row.mark().result()))
-        .put("met", row.mark().met())
+        .put("met", row.mark().met().orElse(List.of()))
         .put("lines", lines(row.mark()).size())
         .put("hints", row.mark().answer().map(Exercise.Answer::hints).orElse(0))
         .put("remarks", row.remarks())

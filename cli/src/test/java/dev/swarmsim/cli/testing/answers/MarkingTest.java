@@ -159,6 +159,16 @@ class MarkingTest {
         "\"Zoë\",\"%s\"\r\n",
         "Name;Link\r\nZoë;%s\r\n;\r\n",
         "%s\tZoë",
+        "Homework 3;\nName;Link\nZoë;%s",
+        "Time,Name,Link,Comment\n10:00,Zoë,%s,\"it was hard,\nsorry\"\n",
+        """
+        From: Zoë <z@school.example>
+        Subject: homework
+
+        Hello,
+        my link: %s
+        > Solve https://school.example/live.html#v=2&name=two-down
+        """,
         "Zoë: <%s>",
         "- [Zoë](%s)"
       })
@@ -182,6 +192,14 @@ class MarkingTest {
             .formatted(link.replaceAll(".{72}", "$0\n> "), link.replace("&", "&amp;"), redirected);
 
     assertEquals(List.of("a passed", "b passed", "c passed"), brief(mark(list)));
+  }
+
+  @Test
+  void theSourceOfAMailIsRead() throws IOException {
+    String encoded = link(RIGHT).replace("=", "=3D").replaceAll(".{75}", "$0=\r\n");
+
+    assertEquals(
+        List.of("a passed", "b invalid"), brief(mark("From: a\n" + encoded + "\nFrom: b\nSorry.")));
   }
 
   @Test

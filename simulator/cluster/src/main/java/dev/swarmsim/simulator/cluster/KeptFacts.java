@@ -40,7 +40,7 @@ public abstract class KeptFacts implements Facts {
     Set<WorldPart> stored = EnumSet.of(WorldPart.MACHINES, WorldPart.OBJECTS);
     return switch (fact) {
       case Fact.Plain plain ->
-          plain == Fact.Plain.MANAGERS || plain == Fact.Plain.TERM
+          plain == Fact.Plain.MANAGERS || plain == Fact.Plain.WORKERS || plain == Fact.Plain.TERM
               ? stored
               : EnumSet.of(WorldPart.MACHINES);
       case Fact.Up up -> EnumSet.of(WorldPart.MACHINES);

@@ -207,7 +207,10 @@ final class KubeFacts extends KeptFacts {
 
   @Override
   public int workers() {
-    return cluster.withRole(KubeNode.Role.WORKER).size();
+    return (int)
+        cluster.withRole(KubeNode.Role.WORKER).stream()
+            .filter(name -> node(name) != NodeState.NONE)
+            .count();
   }
 
   @Override

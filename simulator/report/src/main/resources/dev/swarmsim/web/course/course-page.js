@@ -22,7 +22,7 @@ const {course, steps, live, links} = JSON.parse(element("data").textContent ?? "
 function draw() {
   const lessons = lessonsOf(course), next = suggestedLesson(course);
   const label = next !== lessons[0] ? `Continue: ${next?.title}` : next.name === steps[0].name ? "Start with the first minute" : `Start: ${next.title}`;
-  const count = lessons.filter(({number}) => number).length;
+  const count = lessons.filter(({steps: length}) => length).length;
   const minutes = lessons.reduce((sum, lesson) => sum + lesson.minutes, 0);
   setChildren(element("start"),
     next ? html("a", {class: "button primary", href: addressOf(next)}, label) : html("b", {}, "You have finished the course."),

@@ -54,5 +54,5 @@ export function showResult(runs, fragment) {
     html("p", {}, html("b", {}, [asked.length > 0 && `${right.length} of ${asked.length} first guesses right.`, maxPoints > 0 && `${points} of ${plural(maxPoints, "point")}.`].filter(Boolean).join(" ") || "Done.")),
     html("ol", {class: "result-steps"}, steps.map(({title: heading, choices, chosen, ask, options, guessed, right: happened = -1}) => html("li", {}, rich(ask || heading, false),
       chosen >= 0 && html("p", {}, html("b", {}, "Chose: "), rich(choices[chosen], false)),
-      guessed >= 0 && html("p", {class: guessed === happened ? "tone-good" : "tone-bad"}, html("b", {}, guessed === happened ? "Right: " : "Wrong: "), rich(options[guessed], false))))));
+      guessed >= 0 && html("p", {class: guessed === happened ? "tone-good" : "tone-bad"}, html("b", {}, guessed === happened ? "Guessed right: " : "Guessed wrong: "), rich(options[guessed], false))))));
 }

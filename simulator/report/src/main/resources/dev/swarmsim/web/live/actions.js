@@ -54,7 +54,7 @@ export class Actions {
         for (const line of lines) await this.#page.run(program, server, line);
       }};
     },
-    explain: (label, hint, subject) => ({label, hint, run: () => this.#page.explain(subject)}),
+    explain: (label, hint, subject) => ({label, hint, explains: true, run: () => this.#page.explain(subject)}),
     word,
   };
 

@@ -35,11 +35,13 @@ function exit(page, branches) {
   return rootOf(branches, page.branch) !== 1 && button("Leave the lesson", () => page.closeBranches(relatives(page, branches).map(({id}) => id).reverse()));
 }
 
+const named = label => host.hidesMain && label.startsWith("Scenario ") ? "Original" : label;
+
 function controls(page, branches) {
   const compared = !page.isSplit && page.player.other?.branch;
-  const tab = ({id, label, parent, at}) => button(host.hidesMain && label.startsWith("Scenario ") ? "Original" : label, () => page.showBranch(id),
+  const tab = ({id, label, parent, at}) => button(named(label), () => page.showBranch(id),
     {"aria-pressed": String(id === page.branch), title: parent > 0 && `Branched at ${clockText(at)}`});
-  const compare = ({id, label}) => button(`Compare with ${label}`, () => page.compare(id === compared ? null : id), {"aria-pressed": String(id === compared)});
+  const compare = ({id, label}) => button(`Compare with ${named(label)}`, () => page.compare(id === compared ? null : id), {"aria-pressed": String(id === compared)});
   const actions = [
     ...relatives(page, branches).filter(({id}) => id !== page.branch).map(compare),
     page.branch !== 1 && (!host.hidesMain || page.branch !== branches[0].id) && button("Close branch", () => page.closeBranches([page.branch])),

@@ -14,6 +14,13 @@ dialog.onkeydown = event => {
   dialog.close("save");
 };
 
+// In YAML, a new line needs the indentation of the one before. Only execCommand leaves the browser's undo intact.
+area.onkeydown = (/** @type {KeyboardEvent} */ event) => {
+  if (event.key !== "Enter" || event.isComposing) return;
+  const before = area.value.slice(0, area.selectionStart), [indent] = /** @type {string[]} */ (/^ */.exec(before.slice(before.lastIndexOf("\n") + 1)));
+  if (document.execCommand("insertText", false, `\n${indent}`)) event.preventDefault();
+};
+
 export const isEditing = () => dialog.open;
 
 /**

@@ -41,6 +41,7 @@ export class LivePage {
     const {player} = this;
     player.onFrame(frame => {
       this.terminal.show(player.feed.state.world);
+      this.terminal.now = player.recording.end;
       this.terminal.draw(frame, player.feed.speed === 0, !this.task.isExercise);
     });
     this.#listeners.push(() => {
@@ -89,7 +90,7 @@ export class LivePage {
     const {frame} = this.player.stage;
     const open = (facts, items, note) => openMenu(anchor, {title: titleOf(target, this.player.stage.frame), facts: facts.map(withTerms), items, note});
     const past = !this.player.following && !("lesson" in document.body.dataset);
-    const allowed = ({fault}) => !fault || !this.task.isExercise || this.task.task.faults.includes(fault) && !this.task.task.gone.includes(target.name);
+    const allowed = item => this.task.allows(item, target.name);
     open(factsOf(frame, target), new Actions(this, frame).itemsFor(target, open).filter(allowed), past && "This is the past. An action starts a new branch.");
   }
 
@@ -149,6 +150,7 @@ export class LivePage {
   /** Sends a request of earlier work again; see Terminal.repeat. */
   repeat(input, branch) {
     const {path, on, body} = input, typed = path === "step" ? this.#describe(body) : `${on}$ ${path === "shell" ? "" : path + " "}${body.trimEnd()}`;
+    this.terminal.now = input.at;
     return this.terminal.repeat(typed, input, this.#connection(branch));
   }
 
@@ -182,10 +184,11 @@ export class LivePage {
   }
 
   async #fork() {
-    const at = Math.round(this.player.time);
+    const at = Math.round(this.player.time), {world} = this.state;
     this.notify(`Replaying to ${clockText(at)}…`);
     const {ok, text} = await this.post(`branches?at=${at}us`);
     if (ok) await this.showBranch(JSON.parse(text).id);
+    if (ok) this.terminal.inherit(world, at);
     this.notify(ok ? `${this.player.feed.label} starts at ${clockText(at)}. Press Play to run it.` : text);
     return ok;
   }

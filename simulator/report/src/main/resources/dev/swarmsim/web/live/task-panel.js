@@ -48,6 +48,8 @@ export class TaskPanel {
    * @type {{share: () => unknown, restart: () => unknown} | null}
    */
   actions = null;
+  /** Whether the page is still repeating a link or stored work, so that the goals are not yet those of its end. */
+  repeating = false;
   #page;
   #element = /** @type {HTMLElement} */ (document.getElementById("task"));
   #head = html("header");
@@ -65,10 +67,22 @@ export class TaskPanel {
   constructor(page) {
     this.#page = page;
     this.#element.append(this.#head, this.#goals, this.#status, this.#past, this.#hints, this.#buttons);
+    page.player.onFrame(() => this.#drawStatus());
     for (const type of ["pointerdown", "keydown"]) document.addEventListener(type, () => { this.#activeMillis = performance.now(); });
   }
 
   get isExercise() { return !!this.task?.title; }
+
+  /**
+   * Returns whether the item of a menu would work. The simulator enforces the same rules.
+   *
+   * @param {{fault?: string, explains?: boolean}} item
+   * @param {string} subject the name of what the menu belongs to
+   */
+  allows({fault, explains}, subject) {
+    const {task} = this;
+    return !task?.title || (fault ? task.faults.includes(fault) && !task.gone.includes(subject) : !explains || !!task.steps);
+  }
 
   /** Follows the branch in view. A world gets its task at its start or never. */
   async refresh() {
@@ -118,14 +132,21 @@ export class TaskPanel {
         html("h2", {}, title ?? name), html("p", {}, rich(about)), title && rules(task));
     }
     if (differs(this.#goals, goals)) setChildren(this.#goals, goals.map(goal => goalView(goal, !!title)));
-    const [tone, status] = statusOf(task, Number(this.#page.state.speed) === 0);
-    this.#status.className = `task-status tone-${tone}`;
-    setText(this.#status, status);
+    this.#drawStatus();
     if (differs(this.#past, name, steps, cause)) {
       setChildren(this.#past, cause && html("p", {}, html("b", {}, "The cause: "), rich(cause)),
         !!steps?.length && html("details", {}, html("summary", {}, "What has happened before"), html("ol", {}, steps.map(step => html("li", {}, step)))));
     }
     this.#drawHelp(task);
+  }
+
+  #drawStatus() {
+    const {task} = this, {player, state} = this.#page;
+    const [tone, status] = !task?.title ? ["none", ""] : this.repeating ? ["none", "Repeating the typed lines…"]
+      : !player.following ? ["none", "This is the past, and the goals are those of the present. A command that you type now continues from this time, in a new branch."]
+        : statusOf(task, Number(state.speed) === 0);
+    if (differs(this.#status, tone)) this.#status.className = `task-status tone-${tone}`;
+    setText(this.#status, status);
   }
 
   /** @param {Task} task */
@@ -162,8 +183,10 @@ function rules({faults, gone}) {
  */
 function goalView({text, state, values, always, at}, ofExercise) {
   const [tone, icon, word] = LOOKS[state], facts = values.replace(/^.*?: /, "");
-  const note = state === "lost" ? `Failed at ${clockText(at ?? 0)}: ${facts}` : state === "open" ? facts : always ? "so far" : "";
-  return html("li", {class: `tone-${tone}`, "data-state": state}, glyph(icon),
+  // The author of an exercise has said it in words, so the facts would only repeat that as code.
+  const shown = ofExercise || state === "met" ? "" : facts;
+  const note = state === "lost" ? `Failed at ${clockText(at ?? 0)}. ${shown}` : state === "met" && always ? "so far" : shown;
+  return html("li", {class: `tone-${tone}`, "data-state": state, title: ofExercise && facts}, glyph(icon),
     html("span", {}, ofExercise ? rich(text) : text, spoken(`: ${word}.`), note && html("small", {}, note)));
 }
 
@@ -172,9 +195,8 @@ function goalView({text, state, values, always, at}, ofExercise) {
  * @param {boolean} paused
  * @returns {[tone: string, text: string]}
  */
-function statusOf({title, goals, solved, metFor, stays}, paused) {
+function statusOf({goals, solved, metFor, stays}, paused) {
   const count = `${goals.filter(({state}) => state === "met").length} of ${plural(goals.length, "goal")} met.`;
-  if (!title) return ["none", ""];
   if (solved) return ["good", "Solved."];
   if (goals.some(({state}) => state === "lost")) return ["bad", "A goal has failed for good. Go back in the timeline to before that, or start again."];
   if (metFor !== undefined) return ["tight", `All goals are met, and must stay so for ${Math.ceil((stays - metFor) / SECOND)} s more.${paused ? " Press Play." : ""}`];

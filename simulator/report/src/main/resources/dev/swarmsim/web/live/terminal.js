@@ -36,6 +36,9 @@ export class Terminal {
   /** @type {Set<Running>} */
   #running = new Set();
   #nodeChosen = false;
+  #lastRepeated = "";
+  /** The present of the world in view, in virtual microseconds. */
+  now = 0;
   /** @type {Frame | null} */
   #frame = null;
   /** @type {Map<string, HTMLElement>} */
@@ -117,6 +120,19 @@ export class Terminal {
   }
 
   /**
+   * Gives a new branch, which is in view, what the user had typed before it began.
+   *
+   * @param {string} parent its world
+   * @param {number} at
+   */
+  inherit(parent, at) {
+    const earlier = /** @type {HTMLElement[]} */ ([...this.#transcripts.get(parent)?.querySelectorAll(":scope > :not(.scripted, :has(.waiting))") ?? []]);
+    this.#transcript.append(...earlier.filter(({dataset}) => Number(dataset.at) <= at).map(entry => entry.cloneNode(true)));
+    if (this.#transcript.querySelector(".typed + *")) this.#use();
+    this.#scroll();
+  }
+
+  /**
    * Adds the commands that the scenario of the world in view has run, with their output.
    *
    * @param {Command[]} commands
@@ -128,7 +144,7 @@ export class Terminal {
       if (!script) continue;
       // A recording that is loaded again has new objects, and may lack the oldest.
       const key = `${t} ${counts.set(t, (counts.get(t) ?? 0) + 1).get(t)}`;
-      if (!shown.has(key)) shown.set(key, this.print(`${node}$ ${script}`));
+      if (!shown.has(key)) shown.set(key, Object.assign(this.print(`${node}$ ${script}`), {className: "scripted"}));
       const entry = shown.get(key);
       if (!entry || end === Infinity) continue;
       shown.set(key, null);
@@ -167,7 +183,7 @@ export class Terminal {
    * @returns {HTMLElement}
    */
   print(typed, out = "", err = "") {
-    const entry = this.#transcript.appendChild(html("div", {}, html("pre", {class: "typed"}, typed)));
+    const entry = this.#transcript.appendChild(html("div", {"data-at": this.now}, html("pre", {class: "typed"}, typed)));
     if (this.#transcript.children.length > MAX_ENTRIES) this.#transcript.firstChild.remove();
     this.#fill(entry, [["out", out], ["err", err]]);
     this.#scroll();
@@ -229,13 +245,16 @@ export class Terminal {
       this.print(typed);
       return () => {};
     }
-    if (on) this.#node.value = on;
+    if (path === "shell") [this.#node.value, this.#nodeChosen, this.#lastRepeated] = [on, true, id];
     /** @type {Running | undefined} */
     let own;
     this.execute(typed, running => {
       own = running;
       return reply;
-    }, Infinity);
+    }, Infinity).then(({ok, text}) => {
+      if (!ok || path !== "shell" || this.#lastRepeated !== id) return;
+      this.#node.value = JSON.parse(text).on;
+    });
     return () => {
       if (own && this.#running.has(own) && path === "shell") this.#attend(own, send, on, id);
       this.#drawInterrupt();

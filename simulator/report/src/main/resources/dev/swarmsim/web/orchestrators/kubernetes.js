@@ -69,7 +69,7 @@ function controlTrouble(state) {
   if (state.revisions?.stale.length) {
     const {stale: [first, ...others], store, cached} = state.revisions, who = `The ${first}${others.length ? ` and ${plural(others.length, "more program")}` : ""}`;
     return ["bad", "etcd has gone back in time, and caches are stale.",
-      `${who} ${others.length ? "keep" : "keeps"} what the restore has undone.${store < cached ? ` Changes up to revision ${cached} go unnoticed.` : ""}`];
+      `${who} ${others.length ? "keep" : "keeps"} what etcd has given up.${store < cached ? ` Changes up to revision ${cached} go unnoticed.` : ""}`];
   }
   const processes = state.machines.flatMap(machine => machine.processes).filter(process => process.state === "up");
   const idle = Object.keys(PROGRAMS).find(program => PROGRAMS[program].elected && !processes.some(({name, leads}) => name === program && leads));

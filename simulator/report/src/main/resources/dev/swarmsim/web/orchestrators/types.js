@@ -56,7 +56,7 @@
  * @property {RegExp} [prefix] a variable that people set in front of it, and that changes nothing
  */
 
-/** @typedef {{label: string, hint: string, run: () => unknown, both?: boolean, fault?: string}} Item `both` if it also applies to the other orchestrator */
+/** @typedef {{label: string, hint: string, run: () => unknown, both?: boolean, fault?: string, explains?: boolean}} Item `both` if it also applies to the other orchestrator */
 /** @typedef {(Item | false | "")[]} Items */
 
 /**

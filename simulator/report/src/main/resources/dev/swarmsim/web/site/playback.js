@@ -53,7 +53,7 @@ export class Playback {
     const isExercise = exerciseAt !== undefined, at = exerciseAt ?? link.at;
     if (page.task.task?.answer || !isExercise && (firstStep || at)) page.panels.open("timeline");
     if (!isExercise && (firstStep || at)) page.panels.open("events");
-    const reached = await this.#advance(run, at ?? Math.max(0, firstStep - LEAD)) && await this.#end(run);
+    const advanced = await this.#advance(run, at ?? Math.max(0, firstStep - LEAD)), reached = await this.#end(run) && advanced;
     if (run !== this.#latest) return "";
     if (!reached || at !== undefined) this.#paused = run.branch;
     if (!reached) {
@@ -118,6 +118,7 @@ export class Playback {
     if (ok) {
       run.branch = JSON.parse(text).id;
       page.task.hints = 0;
+      page.task.repeating = true;
       await page.showBranch(run.branch);
       await page.task.refresh();
       run.time = page.player.recording.end;
@@ -169,6 +170,7 @@ export class Playback {
    */
   async #end(run) {
     await /** @type {any} */ (this.#page.player.feed).refresh();
+    if (run === this.#latest) this.#page.task.repeating = false;
     await this.#page.task.refresh();
     return this.#page.branch === run.branch;
   }

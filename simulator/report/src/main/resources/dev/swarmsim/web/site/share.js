@@ -9,6 +9,8 @@ import {writeLink} from "./link.js";
 
 /** @typedef {{scenario: string, at: number, hash: string, outcome: string, notes: string[], verbatim: boolean}} Shared */
 
+const LATER = " The answer passes only if waiting solves it; press Play to find out.";
+
 /** @param {string} fragment */
 const urlOf = fragment => `${location.origin}${location.pathname}#${fragment}`;
 /** @param {string} text */
@@ -118,6 +120,6 @@ export class ShareDialog {
 /** @param {Task} task */
 function verdictOf({solved, metFor, goals}) {
   if (solved) return "This answer solves the exercise.";
-  return metFor === undefined ? `This answer does not solve the exercise: it meets ${goals.filter(({state}) => state === "met").length} of ${plural(goals.length, "goal")}.`
-    : "All goals are met, but not for long enough yet. The answer passes if they stay so; press Play to find out.";
+  return metFor === undefined ? `The exercise is not solved: ${goals.filter(({state}) => state === "met").length} of ${plural(goals.length, "goal")} are met.${goals.some(({state}) => state === "lost") ? "" : LATER}`
+    : `All goals are met, but not for long enough yet.${LATER}`;
 }

@@ -88,6 +88,9 @@ async function showPage() {
     editor.text = link.scenario;
     const refusal = await playback.open(link);
     if (refusal) editor.open(refusal); else if (from === fragment()) await work.follow(from);
+    const own = site.scenarios.find(({name}) => name === page.task.task?.name && page.task.task.answer);
+    const {ok, text} = own && !refusal ? await page.get("link?unsolved=true") : {ok: false, text: ""};
+    if (ok && JSON.parse(text).scenario !== own?.text) banner.warn("The exercise in this link is not this site's exercise of that name. Its goals or its start may have been changed.");
   };
   const restart = () => {
     if (!confirm("Start again? What you have done here is then lost.")) return;

@@ -1,5 +1,6 @@
 // Keeps the branch in view in the browser's storage, as its scenario and its input, so that a reload can repeat it.
 /** @import {LivePage} from "../live/live-page.js" */
+import {isEditing} from "../live/file-editor.js";
 import {store, stored} from "../ui/stored.js";
 
 /**
@@ -45,7 +46,7 @@ export class WorkStore {
     this.#version = version;
     page.onInput = page.task.onHint = () => setTimeout(() => this.#save());
     page.onChange(() => { this.#timer ||= setTimeout(() => this.#save(), SAVE_MILLIS); });
-    addEventListener("beforeunload", event => { if (this.#unsaved) event.preventDefault(); });
+    addEventListener("beforeunload", event => { if (this.#unsaved || isEditing()) event.preventDefault(); });
   }
 
   /**

@@ -30,9 +30,6 @@ public final class ExerciseVerdict {
 
   private static final String GOAL = "goal: ";
 
-  /** Longer than Kubernetes waits for a lost node, and then for a back-off. */
-  private static final long WAIT_NANOS = TimeUnit.MINUTES.toNanos(12);
-
   /** The pause before each line of a solution. */
   private static final long TYPING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -42,6 +39,7 @@ public final class ExerciseVerdict {
   private final EventQueue queue;
   private final List<Integer> numbers = new ArrayList<>();
   private Optional<ExercisePlay> play = Optional.empty();
+  private List<Criterion> metAtStart = List.of();
   private boolean handedIn;
   private boolean waited;
 
@@ -61,6 +59,11 @@ public final class ExerciseVerdict {
 
   private void start() {
     play = Optional.of(new ExercisePlay(stage, exercise));
+    metAtStart =
+        play.get().goals().standings().stream()
+            .filter(Scorecard.Standing::met)
+            .map(Scorecard.Standing::criterion)
+            .toList();
     for (String machine : exercise.gone()) {
       if (stage.cluster().infrastructure().machine(machine).powered()) {
         ledger.fail(
@@ -69,12 +72,15 @@ public final class ExerciseVerdict {
             "it has power at the start; crash it in a step");
       }
     }
-    exercise.answer().ifPresentOrElse(answer -> handIn(answer.untilNanos(), 0), () -> solve(0));
+    exercise
+        .answer()
+        .ifPresentOrElse(
+            answer -> handIn(answer.untilNanos(), Exercise.WAIT_NANOS), () -> solve(0));
   }
 
   private void solve(int index) {
     if (index == exercise.solution().size()) {
-      handIn(stage.nowNanos(), index == 0 ? 0 : WAIT_NANOS);
+      handIn(stage.nowNanos(), index == 0 ? 0 : Exercise.WAIT_NANOS);
       return;
     }
     Exercise.Line line = exercise.solution().get(index);
@@ -96,7 +102,7 @@ public final class ExerciseVerdict {
     queue.instants().atEndOf(atNanos + waitNanos, () -> waited = true);
   }
 
-  /** Goals that are met when an answer is handed in get the time to prove that they stay. */
+  /** An answer that is handed in early gets the verdict that its student would see by waiting. */
   boolean isDecided() {
     if (!handedIn || queue.nextNanos() <= stage.nowNanos()) {
       return false;
@@ -135,17 +141,21 @@ public final class ExerciseVerdict {
         number,
         goal.met() ? Outcome.HELD : Outcome.BROKEN,
         goal.lostNanos().orElse(stage.nowNanos()),
-        goal.values());
+        goal.values() + (isGiven(goal.criterion()) ? "; it was met at the start already" : ""));
     if (goal.met()) {
       review.review(Claim.always(0, Long.MAX_VALUE, goal.criterion().condition()), number);
     }
   }
 
+  private boolean isGiven(Criterion goal) {
+    return !goal.always() && metAtStart.contains(goal) && exercise.answer().isEmpty();
+  }
+
   private void testWaiting(ScenarioSpec scenario) {
-    long untilNanos = exercise.startNanos() + WAIT_NANOS + exercise.staysNanos();
     ScenarioRun idle =
         ScenarioRun.open(
-            scenario.with(exercise.answeredBy(new Exercise.Answer("", 0, untilNanos, List.of()))),
+            scenario.with(
+                exercise.answeredBy(new Exercise.Answer("", 0, exercise.startNanos(), List.of()))),
             RunSettings.DEFAULT);
     ExerciseVerdict other = idle.exercise().orElseThrow();
     while (!other.wasSolved() && idle.step()) {

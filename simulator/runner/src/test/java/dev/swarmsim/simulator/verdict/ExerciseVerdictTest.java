@@ -71,14 +71,15 @@ class ExerciseVerdictTest {
   @CsvSource({
     "restart m2, 31s, 5m, passed",
     "restart m2, 50m, 55m, passed",
-    "sleep 600; restart m2, 31s, 5m, failed",
+    "sleep 600; restart m2, 31s, 5m, passed",
+    "sleep 1200; restart m2, 31s, 5m, failed",
     "restart m2; sleep 45; crash m2, 31s, 75s, failed",
     "restart m2; sleep 200; crash m2, 31s, 5m, failed",
     "restart m2; sleep 200; crash m2, 31s, 3m, passed",
     "crash m1 --for 5s; restart m2, 31s, 5m, failed"
   })
-  void anAnswerIsJudgedWhenItIsHandedIn(String line, String at, String until, String verdict)
-      throws ScenarioException {
+  void anAnswerGetsTheVerdictThatWaitingWouldShow(
+      String line, String at, String until, String verdict) throws ScenarioException {
     assertEquals(verdict, run(answer(line, at, until)).word());
   }
 
@@ -115,6 +116,18 @@ class ExerciseVerdictTest {
 
     assertEquals(1, log.toString().lines().filter(one -> one.contains("hides its cause")).count());
     assertTrue(log.toString().contains("writes commit"), log::toString);
+  }
+
+  @Test
+  void aTestAfterTheRepairDoesNotFailAnEarlyAnswer() throws ScenarioException {
+    String text =
+        answer("docker swarm init --force-new-cluster", "31s", "50s")
+            .replace(
+                "exercise:",
+                "  - {at: 9s, when: {that: writable, after: 40s}, kill: m1, for: 5s}\nexercise:")
+            .replace("always: up(m1)", "always: not up(m3)");
+
+    assertEquals("passed", run(text).word());
   }
 
   @Test
@@ -156,6 +169,32 @@ class ExerciseVerdictTest {
         """;
 
     assertEquals(List.of(), failed(run(text)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "swarm, ssh w1 docker swarm leave; ssh w1 docker swarm join --token $(docker swarm join-token"
+        + " -q worker) m1, 3",
+    "swarm, docker node rm --force w1, 1",
+    "kubernetes, kubectl delete node w1, 1"
+  })
+  void aGoalCountsTheWorkersThatAreListed(String orchestrator, String line, int workers)
+      throws ScenarioException {
+    String text =
+        """
+        scenario: 1
+        name: listed
+        about: Change the list.
+        cluster: {orchestrator: %s, managers: 1, workers: 2}
+        exercise:
+          title: Listed
+          start: 10s
+          goals: {text: It has changed, if: workers == %s}
+          solution: {on: m1, shell: "%s"}
+        """
+            .formatted(orchestrator, workers, line);
+
+    assertEquals("passed", run(text).word());
   }
 
   @Test

@@ -35,6 +35,12 @@ public record Exercise(
   /** The latest time of an answer, as of any link. */
   public static final long MAX_NANOS = TimeUnit.HOURS.toNanos(24);
 
+  /**
+   * How long the cluster may take to reach the goals after the last line. That is longer than
+   * Kubernetes waits for a lost node, and then for a back-off.
+   */
+  public static final long WAIT_NANOS = TimeUnit.MINUTES.toNanos(12);
+
   /** The virtual time that a solution may take. */
   private static final long SOLUTION_NANOS = TimeUnit.HOURS.toNanos(2);
 
@@ -82,6 +88,8 @@ public record Exercise(
 
   /** Returns the time by which a run has judged it. */
   public long lastNanos() {
-    return answer.map(Answer::untilNanos).orElse(startNanos + SOLUTION_NANOS) + staysNanos;
+    return answer.map(Answer::untilNanos).orElse(startNanos + SOLUTION_NANOS)
+        + WAIT_NANOS
+        + staysNanos;
   }
 }

@@ -142,7 +142,15 @@ public final class WorldFacts extends KeptFacts {
 
   @Override
   public int workers() {
-    return targets.workers().size();
+    // As in docker node ls, a machine that has left or joined again keeps its old entry.
+    return store()
+        .map(
+            store ->
+                (int)
+                    store.all(ObjectKind.NODE).stream()
+                        .filter(node -> node.getRole() == NodeSpec.Role.WORKER)
+                        .count())
+        .orElseGet(() -> targets.workers().size());
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -51,7 +52,7 @@ final class ExerciseReader {
       return Optional.empty();
     }
     for (String key : EXCLUDED_KEYS) {
-      if (top.has(key)) {
+      if (top.has(key) && !statesDefault(key)) {
         problems.add(top.keyNode(key), "an exercise cannot have \"%s\"".formatted(key));
       }
     }
@@ -74,12 +75,22 @@ final class ExerciseReader {
             section.get("answer").flatMap(answer -> answer(answer, start.orElse(0L)))));
   }
 
+  private boolean statesDefault(String key) {
+    return (key.equals("verdict") && scenario.verdict() instanceof ExpectedVerdict.Holds)
+        || (key.equals("replay") && scenario.replay().isEmpty());
+  }
+
   private void checkStart(DocumentValue start, long startNanos) {
     for (Step step : scenario.steps()) {
       if (step.action() instanceof Action.Skip) {
         start.reject("an exercise cannot have the step skip, as in line " + step.line());
       } else if (step.atNanos() >= startNanos) {
-        start.reject("the start must come after all steps, also after that in line " + step.line());
+        start.reject(
+            "the start must come after all steps, also after that in line "
+                + step.line()
+                + (step.when().isPresent()
+                    ? "; give it an earlier \"at\", from which it waits"
+                    : ""));
         return;
       }
     }

@@ -1,0 +1,215 @@
+package dev.swarmsim.cli.testing.answers;
+
+import dev.swarmsim.cli.input.ScenarioLink;
+import dev.swarmsim.cli.testing.answers.AnswerFiles.HandedIn;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the links and their names in one text: a list, a table, or pasted mail. */
+final class AnswerText {
+  /** A link with its address, which ends at a separator of a table or at a quote. */
+  private static final Pattern LINK =
+      Pattern.compile(
+          "(?i)(?<![^\\s,;\"'<>()\\[\\]|])[^\\s,;\"'<>()\\[\\]|]*?(?:"
+              + ScenarioLink.START.pattern().replace("^", "(?<![\\w&?-])")
+              + ")"
+              + ScenarioLink.REST.pattern());
+
+  /** A line in which a mail program has continued a link, perhaps in a quoted reply. */
+  private static final Pattern CONTINUED =
+      Pattern.compile("[>\\s]*+(" + ScenarioLink.REST.pattern() + ")\\W*");
+
+  private static final Pattern SENDER = Pattern.compile("(?i)from: *+([^<]*+)(.*)");
+  private static final Pattern LINK_HEADING =
+      Pattern.compile("(?i)(.*\\W)?(link|url|answer)s?(\\W.*)?");
+  private static final Pattern NAME_HEADING = Pattern.compile("(?i).*(name|student).*");
+  private static final int MAX_WRAPPED_LINES = 2_000;
+
+  /**
+   * A line, with those that belong to it.
+   *
+   * @param rest its text without the links
+   */
+  private record Row(int number, String rest, List<String> links) {}
+
+  private final String file;
+  private final List<String> lines;
+  private final List<Row> rows = new ArrayList<>();
+
+  AnswerText(String file, String text) {
+    this.file = file;
+    // The source of a mail has "=3D" for each "=", and ends the parts of a long line with "=".
+    boolean isQuotedPrintable = text.replaceAll("=\\R", "").contains("#v=3D");
+    this.lines =
+        (isQuotedPrintable ? text.replaceAll("=\\R", "").replace("=3D", "=") : text)
+            .lines()
+            .toList();
+    for (int index = 0; index < lines.size(); ) {
+      index = readRow(index);
+    }
+  }
+
+  /** Returns the index of the next row's first line. */
+  private int readRow(int first) {
+    int next = endOfQuotes(first);
+    String rest = String.join(" ", lines.subList(first, next));
+    var links = new ArrayList<String>();
+    // An HTML file has each link twice: as the target, and as its text.
+    for (String link : LINK.matcher(rest).results().map(MatchResult::group).distinct().toList()) {
+      List<String> parts = wrapped(link, lines.subList(next, lines.size()));
+      next += parts.size() - 1;
+      links.add(String.join("", parts));
+      rest = rest.replace(link, " ");
+    }
+    if (!links.isEmpty() || !plain(rest).isEmpty()) {
+      rows.add(new Row(first + 1, rest, links));
+    }
+    return next;
+  }
+
+  /** A quoted cell of a table may have line breaks. A stray quote must not swallow another link. */
+  private int endOfQuotes(int first) {
+    long quotes = 0;
+    int withLinks = 0;
+    for (int end = first; end < Math.min(lines.size(), first + MAX_WRAPPED_LINES); end++) {
+      quotes += lines.get(end).chars().filter(sign -> sign == '"').count();
+      withLinks += LINK.matcher(lines.get(end)).find() ? 1 : 0;
+      if (withLinks > 1 || !lines.get(first).matches("(?s)(.*[,;\t])?\".*")) {
+        break;
+      } else if (quotes % 2 == 0) {
+        return end + 1;
+      }
+    }
+    return first + 1;
+  }
+
+  /** Returns a link with the following lines that make it whole; alone if none does. */
+  private static List<String> wrapped(String link, List<String> following) {
+    var parts = new ArrayList<>(List.of(link));
+    while (scenarioOf(String.join("", parts)).isEmpty()) {
+      boolean hasMore = parts.size() <= Math.min(following.size(), MAX_WRAPPED_LINES);
+      Matcher next = CONTINUED.matcher(hasMore ? following.get(parts.size() - 1) : "");
+      if (!next.matches() || next.group(1).isEmpty()) {
+        return List.of(link);
+      }
+      parts.add(next.group(1));
+    }
+    return parts;
+  }
+
+  private static Optional<String> scenarioOf(String link) {
+    try {
+      return Optional.of(ScenarioLink.read(link).scenario());
+    } catch (IllegalArgumentException damaged) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns a row for each student of a list or table, or for each sender of mail. */
+  List<HandedIn> ofClass() {
+    if (rows.stream().allMatch(row -> row.links().isEmpty())) {
+      return List.of();
+    }
+    return rows.stream().anyMatch(row -> SENDER.matcher(row.rest()).matches()) ? mails() : table();
+  }
+
+  /** Returns the links of a text that one student has sent. */
+  List<HandedIn> ofStudent(String name) {
+    return sentBy(name, 1, rows);
+  }
+
+  private List<HandedIn> mails() {
+    var found = new ArrayList<HandedIn>();
+    for (int from = 0, to = 1; from < rows.size(); from = to++) {
+      while (to < rows.size() && !SENDER.matcher(rows.get(to).rest()).matches()) {
+        to++;
+      }
+      List<Row> mail = rows.subList(from, to);
+      Matcher sender = SENDER.matcher(mail.getFirst().rest());
+      if (sender.matches()) {
+        String name = sender.group(sender.group(1).isBlank() ? 2 : 1);
+        found.addAll(sentBy(plain(name), mail.getFirst().number(), mail));
+      } else if (mail.stream().anyMatch(row -> !row.links().isEmpty())) {
+        found.addAll(sentBy("", mail.getFirst().number(), mail));
+      }
+    }
+    return found;
+  }
+
+  /** A reply often quotes the link of the exercise, which counts only if there is no other. */
+  private List<HandedIn> sentBy(String name, int firstLine, List<Row> text) {
+    var answers = new ArrayList<HandedIn>();
+    var quoted = new ArrayList<HandedIn>();
+    for (Row row : text) {
+      for (String link : row.links()) {
+        boolean hasNoAnswer =
+            link.contains("&name=")
+                || scenarioOf(link).filter(scenario -> !scenario.contains("  answer:")).isPresent();
+        (hasNoAnswer ? quoted : answers).add(handedIn(row, name, link));
+      }
+    }
+    quoted.add(HandedIn.unreadable(file + ":" + firstLine, name, "it has no link as plain text"));
+    return answers.isEmpty() ? quoted.subList(0, 1) : answers;
+  }
+
+  private List<HandedIn> table() {
+    List<Row> above = rows.stream().takeWhile(row -> row.links().isEmpty()).toList();
+    Optional<Row> heading =
+        above.reversed().stream()
+            .filter(row -> LINK_HEADING.matcher(row.rest()).matches())
+            .findFirst()
+            .or(() -> above.stream().findFirst());
+    var found = new ArrayList<HandedIn>();
+    for (Row row : rows.subList(heading.map(rows::indexOf).orElse(-1) + 1, rows.size())) {
+      String name = heading.flatMap(cells -> nameIn(row, cells.rest())).orElse(plain(row.rest()));
+      row.links().forEach(link -> found.add(handedIn(row, name, link)));
+      if (row.links().isEmpty()) {
+        found.add(HandedIn.unreadable(file + ":" + row.number(), name, "this line has no link"));
+      }
+    }
+    return found;
+  }
+
+  /** Joins the cells under headings such as "First name" and "Surname". */
+  private static Optional<String> nameIn(Row row, String heading) {
+    char separator = heading.contains("\t") ? '\t' : heading.contains(";") ? ';' : ',';
+    List<String> headings = cells(heading, separator);
+    List<String> cells = cells(row.rest(), separator);
+    var name = new StringBuilder();
+    for (int i = 0; i < cells.size() && cells.size() == headings.size() && cells.size() > 1; i++) {
+      name.append(NAME_HEADING.matcher(headings.get(i)).matches() ? " " + cells.get(i) : "");
+    }
+    return Optional.of(Prose.oneLine(name.toString())).filter(found -> !found.isEmpty());
+  }
+
+  private static List<String> cells(String row, char separator) {
+    var cells = new ArrayList<String>();
+    var cell = new StringBuilder();
+    boolean quoted = false;
+    for (int i = 0; i <= row.length(); i++) {
+      if (i == row.length() || (row.charAt(i) == separator && !quoted)) {
+        cells.add(cell.toString());
+        cell.setLength(0);
+      } else if (row.charAt(i) == '"') {
+        quoted = !quoted;
+      } else {
+        cell.append(row.charAt(i));
+      }
+    }
+    return cells;
+  }
+
+  private HandedIn handedIn(Row row, String name, String link) {
+    return new HandedIn(file + ":" + row.number(), name, () -> ScenarioLink.read(link));
+  }
+
+  private static String plain(String cells) {
+    return Prose.oneLine(cells.replaceAll("[\",;|<>()\\[\\]]", " "))
+        .replaceAll("^[\\p{Punct} ]++|(?<![.:\\s-])[.:\\s-]++$", "");
+  }
+}
