@@ -102,8 +102,8 @@ class PlantedKubeBugTest {
             "a kubelet overlooks that a container has ended",
             "liveness",
             "kubelet.Kubelet",
-            "Optional.ofNullable(workers.get(uid)).ifPresent(PodWorker::sync)",
-            "{}"),
+            ".or(() -> statics.flatMap(own -> own.worker(uid)))",
+            ".filter(worker -> false)"),
         bug(
             "a kubelet reports a pod that has ended as running",
             "pod-lifecycle",
