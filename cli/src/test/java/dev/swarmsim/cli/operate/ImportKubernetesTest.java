@@ -9,6 +9,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.kube.imported.CustomResources;
 import dev.swarmsim.simulator.kube.imported.ImportedKinds;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.json.Json;
@@ -17,9 +18,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -39,6 +43,8 @@ class ImportKubernetesTest {
       #!/bin/sh
       echo "$*" >> "$HOME/calls"
       if [ "$1" = version ]; then echo '{"serverVersion": {"gitVersion": "v1.33.5-eks-1"}}'; exit; fi
+      if [ "$2" = crd ]; then printf 'crd/%s.example.com\\n' gadgets widgets; exit; fi
+      case $2 in *,*) exit 1 ;; esac
       if [ -f "$HOME/$2.error" ]; then while read -r line; do echo "$line" >&2; done < "$HOME/$2.error"; exit 1; fi
       read -r line < "$HOME/$2"; printf '%s\\n' "$line"
       """;
@@ -62,6 +68,30 @@ class ImportKubernetesTest {
           home.resolve(ImportedKinds.resource(kind)),
           Tree.of("apiVersion", "v1", "kind", "List", "items", shop.all(kind)) + "\n");
     }
+    for (String name : CustomResources.FIXED_LISTS) {
+      list(name, "");
+    }
+    list(CustomResources.DEFINITIONS, definition("Widget") + "," + definition("Gadget"));
+    list("gadgets.example.com", "");
+    list(
+        "widgets.example.com",
+        """
+        {"apiVersion": "example.com/v1", "kind": "Widget", "spec": {"key": "hunter2"}, \
+        "metadata": {"namespace": "default", "name": "one", "uid": "1"}}\
+        """);
+  }
+
+  private void list(String name, String items) throws IOException {
+    Files.writeString(home.resolve(name), "{\"kind\": \"List\", \"items\": [" + items + "]}\n");
+  }
+
+  private static String definition(String kind) {
+    return """
+    {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", \
+    "metadata": {"name": "%ss.example.com", "uid": "1"}, "spec": {"group": "example.com", \
+    "scope": "Namespaced", "names": {"kind": "%s"}, "versions": [{"name": "v1", "served": true}]}}\
+    """
+        .formatted(kind.toLowerCase(Locale.ROOT), kind);
   }
 
   private static ClusterCapture read(Path file) throws IOException {
@@ -83,7 +113,8 @@ class ImportKubernetesTest {
     for (String call : Files.readAllLines(home.resolve("calls"))) {
       assertTrue(
           call.matches(
-              "(version|get (?!secret)\\S+ --all-namespaces) --output=json --context=prod"),
+              "(version|get (?!secret)\\S+ --all-namespaces) --output=json( --show-managed-fields)?"
+                  + " --context=prod"),
           call);
     }
     assertEquals(Map.of(), read(home.resolve("my.cluster")).unread());
@@ -101,6 +132,46 @@ class ImportKubernetesTest {
         result.out().contains("unknown, since forbidden: poddisruptionbudgets"), result.err());
     assertTrue(result.out().contains(ImportedKinds.roleCommand()));
     assertEquals(Map.of(ApiKind.BUDGET, "forbidden"), read(home.resolve("my.cluster")).unread());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Error from server (Forbidden): no, --verb=list --resource=gadgets.example.com",
+    "Error from server: conversion webhook failed, 'kubectl get failed: gadgets.example.com'"
+  })
+  void unreadableCustomKindCostsOnlyItself(String error, String note) throws IOException {
+    installKubectl();
+    Files.writeString(home.resolve("gadgets.example.com.error"), error + "\n");
+    String manifest =
+        "{apiVersion: example.com/v1, kind: %s, metadata: {name: one}, spec: {key: hunter2}}";
+    Files.writeString(home.resolve("widget.yaml"), manifest.formatted("Widget"));
+    Files.writeString(home.resolve("gadget.yaml"), manifest.formatted("Gadget"));
+
+    var result = type("import --orchestrator kubernetes --with-values -o ~/my.cluster");
+
+    assertTrue(result.out().contains(note), result.out() + result.err());
+    assertFalse(Files.readString(home.resolve("my.cluster")).contains("hunter2"));
+    assertEquals(0, type("plan --on ~/my.cluster -f ~/widget.yaml").exitCode());
+    assertEquals(6, type("plan --on ~/my.cluster -f ~/gadget.yaml --runs 1").exitCode());
+  }
+
+  @Test
+  void undecidedPlanGivesEachReasonOnceAndInShortLines() throws IOException {
+    Files.writeString(
+        home.resolve("new.yaml"),
+        Stream.of("Widget", "Gadget", "Gizmo")
+            .map("---\n{apiVersion: example.com/v1, kind: %s, metadata: {name: one}}\n"::formatted)
+            .collect(Collectors.joining()));
+
+    List<String> lines =
+        type("plan --on " + EXAMPLE + " -f ~/new.yaml --runs 1").out().lines().toList();
+
+    for (String once : List.of("0 to add", "Widget, which was", "Gizmo, which was")) {
+      assertEquals(1, lines.stream().filter(line -> line.contains(once)).count(), once + lines);
+    }
+    for (String line : lines) {
+      assertTrue(line.length() <= 120 || line.contains(home.toString()), line);
+    }
   }
 
   @Test
@@ -139,6 +210,11 @@ class ImportKubernetesTest {
     var live = read(home.resolve("live.cluster")).objects();
     assertEquals(live, read(home.resolve("saved.cluster")).objects());
     assertEquals(live, read(home.resolve("windows.cluster")).objects());
+    for (String name : List.of("live.cluster", "saved.cluster")) {
+      CustomResources custom = read(home.resolve(name)).custom();
+      assertEquals(Set.of("Widget.example.com default/one"), custom.objects().keySet());
+      assertEquals(Map.of(), custom.unread());
+    }
   }
 
   @Test

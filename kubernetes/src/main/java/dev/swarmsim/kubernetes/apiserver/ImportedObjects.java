@@ -21,6 +21,11 @@ public interface ImportedObjects {
     return written;
   }
 
+  /** Returns whether the real cluster has IPv6, which the copy's services may then ask for. */
+  default boolean isDualStack() {
+    return false;
+  }
+
   /** Returns whether one of them has a uid. */
   default boolean hasUid(String uid) {
     return false;

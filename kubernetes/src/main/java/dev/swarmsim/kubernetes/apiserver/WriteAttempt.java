@@ -89,7 +89,8 @@ final class WriteAttempt {
             random,
             patterns,
             unstoredPods,
-            request.isAcknowledged());
+            request.isAcknowledged(),
+            cache.imported().isDualStack());
     this.writes = new Transactions(cache);
     this.decoder = new RequestDecoder(request, warnings);
     this.admission = new AdmissionChain(request, served, rules, context, writes, warnings);

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * seen. They stay in effect while the node cannot reach an API server.
  */
 public final class ServiceRoutes {
+  /** The label by which an endpoint slice names its service. */
+  public static final String SERVICE_LABEL = "kubernetes.io/service-name";
+
   private static final String DOMAIN = ".svc.cluster.local";
   private static final int MAX_ALIASES = 8;
 
@@ -107,7 +110,7 @@ public final class ServiceRoutes {
         .selected(
             ApiKind.ENDPOINT_SLICE,
             service.namespace(),
-            Selector.ofLabels(Tree.of("kubernetes.io/service-name", service.name())))
+            Selector.ofLabels(Tree.of(SERVICE_LABEL, service.name())))
         .stream();
   }
 

@@ -21,6 +21,7 @@ public interface KindRules {
    * @param taken whether a key of {@link #uniqueKeys} belongs to some object
    * @param unstoredPods the pods that the server has admitted, and etcd has yet to commit
    * @param acknowledged whether a stored session has accepted the write, so that it must succeed
+   * @param dualStack whether a service may ask for IPv6, although it gets only an address of IPv4
    */
   record Context(
       ObjectCache objects,
@@ -29,7 +30,8 @@ public interface KindRules {
       RandomGenerator random,
       Patterns patterns,
       int unstoredPods,
-      boolean acknowledged) {}
+      boolean acknowledged,
+      boolean dualStack) {}
 
   /** Fills in defaults. It is called for every write, and changes nothing the second time. */
   default Tree defaults(Tree object) {

@@ -83,14 +83,15 @@ final class ServiceAllocation {
       stopAtErrors(service);
       checkSingleStack(spec);
       stopAtErrors(service);
+      boolean single = !anyFamily && !context.dualStack();
       spec.at("ipFamilyPolicy")
           .invalidIf(
-              !anyFamily && spec.at("ipFamilyPolicy").is("RequireDualStack"),
+              single && spec.at("ipFamilyPolicy").is("RequireDualStack"),
               "this cluster is not configured for dual-stack services");
       spec.each(
           "ipFamilies",
           family ->
-              family.invalidIf(!anyFamily && family.is("IPv6"), "not configured on this cluster"));
+              family.invalidIf(single && family.is("IPv6"), "not configured on this cluster"));
       stopAtErrors(service);
     }
     service = service.withDefault("spec.ipFamilies", List.of("IPv4"));
@@ -102,7 +103,7 @@ final class ServiceAllocation {
         : service;
   }
 
-  private static void checkForms(Part spec) {
+  private void checkForms(Part spec) {
     Part list = spec.at("clusterIPs");
     List<String> addresses = spec.tree().texts("clusterIPs");
     list.invalidIf(
@@ -128,7 +129,7 @@ final class ServiceAllocation {
       list.invalidIf(
           !AddressRules.hasOnePerFamily(addresses),
           "may specify no more than one IP for each IP family");
-      List<String> named = spec.tree().texts("ipFamilies");
+      List<String> named = context.dualStack() ? List.of() : spec.tree().texts("ipFamilies");
       for (int i = 0; i < Math.min(addresses.size(), named.size()); i++) {
         list.items()
             .get(i)

@@ -1,5 +1,6 @@
 package dev.swarmsim.cli.learn.lesson;
 
+import dev.swarmsim.cli.text.WordWrap;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;

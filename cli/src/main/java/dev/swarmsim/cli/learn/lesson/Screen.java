@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.learn.lesson;
 
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.cli.text.WordWrap;
 import dev.swarmsim.simulator.lesson.play.Evidence;
 import dev.swarmsim.simulator.lesson.play.LessonRemark;
 import dev.swarmsim.simulator.text.VirtualTimes;

@@ -2,9 +2,11 @@ package dev.swarmsim.cli.operate.advice;
 
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.cli.text.WordWrap;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Renders advice for a terminal, with the verdict last. */
 public final class AdviceText {
+  private static final int WIDTH = 120;
+  private static final int MAX_REASONS = 10;
+
   private AdviceText() {}
 
   /**
@@ -22,11 +27,7 @@ public final class AdviceText {
   public static List<String> lines(Advice advice, List<Block> footer, Paint paint) {
     var lines = new ArrayList<String>();
     lines.add(paint.strong(inert(advice.title())));
-    for (List<Block> section :
-        List.of(
-            advice.blocks(),
-            footer,
-            List.<Block>of(new Block.Paragraph(advice.tone(), advice.verdict())))) {
+    for (List<Block> section : List.of(advice.blocks(), footer, verdict(advice))) {
       boolean continues = false;
       for (Block block : section) {
         List<String> next = block(block, paint);
@@ -41,6 +42,31 @@ public final class AdviceText {
       }
     }
     return lines;
+  }
+
+  /** A decided verdict is one line. An undecided one has short lines, and one for each reason. */
+  private static List<Block> verdict(Advice advice) {
+    List<String> reasons = advice.undecided();
+    var lines = new ArrayList<String>();
+    if (reasons.isEmpty()) {
+      lines.add(advice.verdict());
+    } else {
+      Prose.sentences(advice.summary()).forEach(one -> lines.addAll(WordWrap.wrap(one, WIDTH, 2)));
+      String alone = advice.undecidedStart() + " " + reasons.getFirst() + ".";
+      if (reasons.size() == 1 && alone.length() <= WIDTH) {
+        lines.add(alone);
+      } else {
+        lines.add(advice.undecidedStart());
+        reasons.stream()
+            .limit(MAX_REASONS)
+            .forEach(reason -> lines.addAll(WordWrap.wrap("  " + reason, WIDTH, 4)));
+      }
+      if (reasons.size() > MAX_REASONS) {
+        lines.add(
+            "  and %s more, which --format json lists".formatted(reasons.size() - MAX_REASONS));
+      }
+    }
+    return lines.stream().<Block>map(line -> new Block.Paragraph(advice.tone(), line)).toList();
   }
 
   static List<String> block(Block block, Paint paint) {

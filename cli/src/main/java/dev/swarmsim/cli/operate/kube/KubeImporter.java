@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterCollector;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.kube.imported.CustomResources;
 import dev.swarmsim.simulator.kube.imported.ImportedKinds;
 import dev.swarmsim.simulator.kube.imported.KubectlOutput;
 import dev.swarmsim.simulator.kube.imported.PrivateValues;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -36,7 +38,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public record KubeImporter(KubeImportOptions options, Optional<String> context)
     implements Importer {
   /** Each kubectl spends most of its time on its start and on the login. */
-  private static final int PARALLEL_REQUESTS = 4;
+  static final int PARALLEL_REQUESTS = 4;
 
   private static final int PROGRESS_STEP = 20_000;
   private static final String FORBIDDEN = "forbidden";
@@ -88,7 +90,9 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
           }
         };
     ClusterCapture read =
-        request.saved().isEmpty() ? live(request, progress) : saved(request.saved(), progress);
+        request.saved().isEmpty()
+            ? live(request, key, progress)
+            : saved(request.saved(), key, progress);
     if (items.get() >= PROGRESS_STEP) {
       request.warnings().accept("preparing the file");
     }
@@ -104,14 +108,24 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
     var report = new ArrayList<>(file.notes());
     report.addFirst("read " + file.summary());
     report.add("assumed: a local network, images pull in seconds, programs continue as they were");
-    if (hidden.unread().containsValue(FORBIDDEN)) {
+    var forbidden = new TreeMap<>(hidden.custom().unread());
+    forbidden.values().removeIf(reason -> !reason.equals(FORBIDDEN));
+    if (forbidden.keySet().removeAll(CustomResources.FIXED_LISTS)
+        || hidden.unread().containsValue(FORBIDDEN)) {
       report.add(ROLE);
     }
-    return new Result(file.text(), report, file.capture().hidden().canCompare(), "check");
+    if (!forbidden.isEmpty()) {
+      report.add(
+          "the role with which plan can compare these custom resources: "
+              + CustomResources.roleCommand(forbidden.keySet()));
+    }
+    boolean keyed =
+        file.capture().hidden().canCompare() || file.capture().custom().key().canCompare();
+    return new Result(file.text(), report, keyed, "check");
   }
 
-  private static ClusterCapture saved(SavedInput input, Runnable progress) {
-    var collector = new ClusterCollector();
+  private static ClusterCapture saved(SavedInput input, HiddenValues key, Runnable progress) {
+    var collector = new ClusterCollector(key);
     var modified = new TreeSet<>(List.of(Instant.EPOCH));
     var unused =
         input.anyMatch(
@@ -128,7 +142,7 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
     return collector.capture(collector.savedAt(modified.last()));
   }
 
-  private ClusterCapture live(ImportRequest request, Runnable progress) {
+  private ClusterCapture live(ImportRequest request, HiddenValues key, Runnable progress) {
     if (ProgramPath.find("kubectl", request.context().environment()).isEmpty()) {
       request
           .warnings()
@@ -137,7 +151,7 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
     var flags = new ArrayList<String>();
     options.kubeconfig().ifPresent(file -> flags.add("--kubeconfig=" + file));
     context.ifPresent(name -> flags.add("--context=" + name));
-    var collector = new ClusterCollector();
+    var collector = new ClusterCollector(key);
     try (var kubectl = new Kubectl(flags, request.context(), request.timeoutNanos())) {
       // It runs alone, so that a login happens once.
       collector.add("kubectl version", kubectl.version().await().requireOutput());
@@ -159,12 +173,13 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
                 reason -> collector.skip(kind, reason),
                 () -> collector.addAll(kind, ended.requireOutput()));
       }
+      new CustomReader(kubectl, collector.custom(), key, progress).read();
     }
     return collector.capture(Instant.now());
   }
 
   /** Any other error, such as a lost connection, ends the import. */
-  private static Optional<String> reasonToSkip(Kubectl.Ended<?> ended) {
+  static Optional<String> reasonToSkip(Kubectl.Ended<?> ended) {
     if (ended.exitCode() == 0) {
       return Optional.empty();
     } else if (ended.error().contains("(Forbidden)")) {

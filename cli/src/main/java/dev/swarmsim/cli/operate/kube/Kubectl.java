@@ -21,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -120,6 +121,17 @@ final class Kubectl implements AutoCloseable {
         List.of("get", resource),
         List.of("--all-namespaces", "--output=json"),
         output -> documents(output, eachItem));
+  }
+
+  /** Lists several kinds with their managed fields, and keeps a reduced form of each object. */
+  Call<List<Tree>> getReduced(
+      List<String> resources, UnaryOperator<Tree> reduce, Runnable eachItem) {
+    return start(
+        List.of("get", String.join(",", resources)),
+        List.of("--all-namespaces", "--output=json", "--show-managed-fields"),
+        output ->
+            KubectlOutput.readReduced(
+                new InputStreamReader(output, StandardCharsets.UTF_8), reduce, eachItem));
   }
 
   private static List<Tree> documents(InputStream output, Runnable eachItem) {

@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.text;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -25,6 +27,20 @@ public final class Prose {
   /** Formats a predicted duration, such as "1m10s". */
   public static String duration(long nanos) {
     return Durations.format(seconds(nanos) * SECOND_NANOS);
+  }
+
+  /** Splits a text after each full stop that no small letter follows. */
+  public static List<String> sentences(String text) {
+    var sentences = new ArrayList<String>();
+    int start = 0;
+    for (int end = text.indexOf(". "); end >= 0; end = text.indexOf(". ", end + 1)) {
+      if (end + 2 < text.length() && !Character.isLowerCase(text.charAt(end + 2))) {
+        sentences.add(text.substring(start, end + 1));
+        start = end + 2;
+      }
+    }
+    sentences.add(text.substring(start));
+    return sentences;
   }
 
   /** Joins names in their order; a long list ends with "and 7 more". */

@@ -4,11 +4,13 @@ import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.control.CacheChange;
 import dev.swarmsim.kubernetes.control.Controller;
 import dev.swarmsim.kubernetes.control.SyncPlan;
+import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.kube.imported.CustomResources;
 import dev.swarmsim.simulator.kube.imported.StartingStore;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import java.util.ArrayList;
@@ -40,9 +42,7 @@ record ImportedControllers(ClusterFile file, LongSupplier nowNanos) {
         one ->
             one.name().equals("garbage-collector-controller")
                 ? new Ignoring(
-                    one,
-                    change ->
-                        !change.after().isDeleting() && file.unsavedOwners().own(change.after()))
+                    one, change -> !change.after().isDeleting() && hasAbsentOwner(change.after()))
                 : one);
     if (file.standIns().lazy()) {
       adapted.replaceAll(
@@ -56,6 +56,17 @@ record ImportedControllers(ClusterFile file, LongSupplier nowNanos) {
       adapted.add(file.operator());
     }
     return adapted;
+  }
+
+  /**
+   * Returns whether an object's owner exists only in the real cluster. A step may create the
+   * definition of a custom one, which then seems to be deleted.
+   */
+  private boolean hasAbsentOwner(Tree object) {
+    return file.unsavedOwners().own(object)
+        || (file.hasUid(object.uid())
+            && object.trees(Owners.PATH).stream().anyMatch(CustomResources::isOne)
+            && object.trees(Owners.PATH).stream().allMatch(owner -> ApiKind.of(owner).isEmpty()));
   }
 
   /**

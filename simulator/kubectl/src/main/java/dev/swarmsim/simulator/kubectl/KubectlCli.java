@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -168,6 +169,36 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
   private static Running ended(int exitCode, String stderr) {
     return new Running(
         CompletableFuture.completedFuture(new Result(exitCode, "", stderr)), () -> {});
+  }
+
+  /**
+   * Returns the objects in the manifests of a valid line, whatever their kinds. One that names no
+   * namespace gets that of the line.
+   */
+  public static List<Tree> objectsOf(List<String> args, Map<String, String> texts) {
+    KubectlLine line = KubectlLine.parse(args);
+    String namespace = line.text("namespace").isEmpty() ? "default" : line.text("namespace");
+    var found = new ArrayList<Tree>();
+    var files =
+        new ManifestFiles(
+            new ScenarioFiles(new TreeMap<>(texts), Optional.empty()), (path, text) -> {});
+    try {
+      files.forEachItem(
+          line,
+          (source, item) -> {
+            if (item instanceof Tree object) {
+              found.add(
+                  object.namespace().isEmpty()
+                      ? object.with("metadata.namespace", namespace)
+                      : object);
+            }
+          },
+          reportedByTheRun -> {});
+    } catch (KubectlException unusable) {
+      // The command reports it, and writes nothing.
+      return List.of();
+    }
+    return found;
   }
 
   /** Returns the files that a line names, from a directory, by their paths. */

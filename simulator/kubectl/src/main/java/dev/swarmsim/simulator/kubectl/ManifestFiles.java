@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -113,7 +114,18 @@ final class ManifestFiles {
   /** Returns the objects of all files. Each document that cannot be used is an error of the run. */
   List<KubeManifest> manifests(KubectlRun run) {
     var found = new ArrayList<KubeManifest>();
-    for (String path : run.line().items("filename")) {
+    forEachItem(run.line(), (source, item) -> found.add(manifest(run, source, item)), run::fail);
+    return found;
+  }
+
+  /**
+   * Passes on each item of all files, with the name of its file.
+   *
+   * @param failed receives the errors after which kubectl continues
+   */
+  void forEachItem(
+      KubectlLine line, BiConsumer<String, Object> action, Consumer<KubectlException> failed) {
+    for (String path : line.items("filename")) {
       if (path.matches("https?://.*")) {
         throw new KubectlException(
             "the simulation has no internet; "
@@ -123,16 +135,14 @@ final class ManifestFiles {
                         + " into a file, or after `kubectl apply -f - <<EOF`"
                     : "download " + path + " and name the file"));
       }
-      Optional<String> content =
-          path.equals("-") ? Optional.of(run.line().stdin()) : readManifest(path);
+      Optional<String> content = path.equals("-") ? Optional.of(line.stdin()) : readManifest(path);
       if (content.isPresent()) {
-        parse(run, path.equals("-") ? "STDIN" : path, content.get(), found);
+        parse(path.equals("-") ? "STDIN" : path, content.get(), action, failed);
       } else {
-        list(path, run.line().flag("recursive"))
-            .forEach(file -> parse(run, file, readManifest(file).orElse(""), found));
+        list(path, line.flag("recursive"))
+            .forEach(file -> parse(file, readManifest(file).orElse(""), action, failed));
       }
     }
-    return found;
   }
 
   /** A directory with inline manifests is independent of the files beside the scenario. */
@@ -184,13 +194,16 @@ final class ManifestFiles {
   }
 
   private static void parse(
-      KubectlRun run, String source, String content, List<KubeManifest> found) {
+      String source,
+      String content,
+      BiConsumer<String, Object> action,
+      Consumer<KubectlException> failed) {
     for (String document : content.split("(?m)^---[ \t]*(#.*)?\\R", -1)) {
       Object value;
       try {
         value = ManifestYaml.read(document);
       } catch (IllegalArgumentException malformed) {
-        run.fail(
+        failed.accept(
             new KubectlException(
                 "error parsing %s: error converting YAML to JSON: %s"
                     .formatted(source, malformed.getMessage())));
@@ -204,10 +217,10 @@ final class ManifestFiles {
               : List.of(value)) {
         try {
           if (item != Tree.Null.NULL) {
-            found.add(manifest(run, source, item));
+            action.accept(source, item);
           }
         } catch (KubectlException unusable) {
-          run.fail(unusable);
+          failed.accept(unusable);
         }
       }
     }

@@ -59,21 +59,34 @@ public record Advice(
     if (all.isEmpty()) {
       return this;
     }
-    int more = all.size() - MAX_IN_VERDICT;
     var fields = new LinkedHashMap<>(data);
     fields.put("undecided", all);
     return new Advice(
         title,
         tone.or(Tone.WARNING),
-        "%s %s on %s%s."
-            .formatted(
-                verdict,
-                tone == Tone.BAD ? "The rest depends" : "Undecided: this depends",
-                String.join("; and on ", all.subList(0, Math.min(all.size(), MAX_IN_VERDICT))),
-                more > 0 ? "; and on " + more + " more" : ""),
+        verdict + " " + undecidedSentence(all),
         blocks,
         fields,
         run,
         all);
+  }
+
+  /** Returns the words before the reasons for which it is undecided. */
+  public String undecidedStart() {
+    return tone == Tone.BAD ? "The rest depends on" : "Undecided: this depends on";
+  }
+
+  private String undecidedSentence(List<String> reasons) {
+    int more = reasons.size() - MAX_IN_VERDICT;
+    return "%s %s%s."
+        .formatted(
+            undecidedStart(),
+            String.join("; and on ", reasons.subList(0, Math.min(reasons.size(), MAX_IN_VERDICT))),
+            more > 0 ? "; and on " + more + " more" : "");
+  }
+
+  /** Returns the verdict without its sentence on what it depends on. */
+  public String summary() {
+    return undecided.isEmpty() ? verdict : verdict.replace(" " + undecidedSentence(undecided), "");
   }
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** Adds to a report the user's lines that it has used, and those that would decide it. */
 public final class AssumptionBlocks {
@@ -51,15 +51,12 @@ public final class AssumptionBlocks {
       blocks.add(new Block.Heading("To decide it"));
       blocks.add(
           new Block.Paragraph(Tone.PLAIN, "Put into " + file + " what is true of your cluster:"));
-      blocks.add(
-          new Block.Commands(
-              lines.keySet().stream()
-                  .flatMap(
-                      line ->
-                          Stream.of(
-                              new Block.Command("", comment(line, lines.get(line))),
-                              new Block.Command(line.line(), "")))
-                  .toList()));
+      var commands = new ArrayList<Block.Command>();
+      for (Assumption line : lines.keySet()) {
+        comment(line).ifPresent(text -> commands.add(new Block.Command("", text)));
+        commands.add(new Block.Command(line.line(), ""));
+      }
+      blocks.add(new Block.Commands(commands));
       data.put(
           "settle",
           lines.keySet().stream()
@@ -74,6 +71,7 @@ public final class AssumptionBlocks {
     }
     settlement
         .likely()
+        .map(text -> withoutRepetition(text, advice))
         .ifPresent(
             text -> blocks.add(new Block.Paragraph(Tone.WARNING, "Likely outcome: " + text)));
     long accepted = used.values().stream().mapToLong(List::size).sum();
@@ -91,16 +89,23 @@ public final class AssumptionBlocks {
         advice.title(), advice.tone(), verdict, blocks, data, advice.run(), advice.undecided());
   }
 
-  private static String comment(Assumption line, List<String> doubts) {
+  /** Returns a likely outcome, unless it has only sentences that the verdict has too. */
+  private static String withoutRepetition(String likely, Advice advice) {
+    List<String> said = Prose.sentences(advice.summary());
+    List<String> own = Prose.sentences(likely.replace(Settlement.IF_TRUE, ""));
+    if (!said.containsAll(own)) {
+      return likely;
+    }
+    return Settlement.IF_TRUE
+        + (own.containsAll(said) ? "As shown." : "As shown, without the harm that is in doubt.");
+  }
+
+  /** Returns what to know before stating a line. The verdict has the doubt that it settles. */
+  private static Optional<String> comment(Assumption line) {
     return switch (line.form()) {
-      case NONE -> "These kinds were not read, or not for every namespace.";
-      case UNSAVED ->
-          "Some of these exist and were not saved. A complete import is safer than this line.";
-      case GROWS -> "For " + doubts.getFirst() + ". Put in the group's real maximum.";
-      default ->
-          "For "
-              + doubts.getFirst()
-              + (doubts.size() > 1 ? ", and " + (doubts.size() - 1) + " more." : ".");
+      case UNSAVED -> Optional.of("A complete import is safer than this line.");
+      case GROWS -> Optional.of("Put in the group's real maximum.");
+      default -> Optional.empty();
     };
   }
 }

@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * @param likely the outcome if they hold, in sentences
  */
 public record Settlement(Map<String, Assumption> lines, Optional<String> likely) {
+  /** Begins an outcome that rests on a guess. */
+  static final String IF_TRUE = "If these lines are true: ";
+
   /** A line can uncover another doubt: the pod that an operator replaces may need a new node. */
   private static final int MAX_ROUNDS = 3;
 
@@ -41,7 +44,7 @@ public record Settlement(Map<String, Assumption> lines, Optional<String> likely)
       lines.putAll(more.settling(next.undecided()));
       // Nothing says that a line about data or routes is more likely true than false.
       boolean isGuess = lines.values().stream().anyMatch(line -> line.form().isGeneral());
-      String verdict = (isGuess ? "If these lines are true: " : "") + next.verdict();
+      String verdict = (isGuess ? IF_TRUE : "") + next.verdict();
       likely =
           next.undecided().isEmpty() ? Optional.of(verdict) : more.likelyHarm(next.undecided());
     }

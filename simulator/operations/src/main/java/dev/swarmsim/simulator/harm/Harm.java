@@ -28,7 +28,7 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
     DATA_SHARED,
     /** A workload has fewer ready replicas. */
     REPLICAS,
-    /** Requests reach no replica. */
+    /** Requests reach no replica, or a share of them the wrong one. */
     ROUTE,
     /** A rollout, drain or deletion does not end. */
     PROGRESS,
@@ -38,7 +38,7 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
     DATA_LEFT,
     /** The quorum is lost, and returns. */
     QUORUM_GAP,
-    /** A workload has no ready replica for a while. */
+    /** A workload has no ready replica for a while, or requests to a service fail for a while. */
     GAP,
     /** Data is deleted as the command asks, or an application without a volume loses its files. */
     DATA_DISCARDED;

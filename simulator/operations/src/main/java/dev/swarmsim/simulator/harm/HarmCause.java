@@ -30,6 +30,8 @@ public enum HarmCause {
   NO_BACKEND,
   /** A route leads to a replica, and not to its successor. */
   NOT_ROUTED,
+  /** A service has no endpoint, or a wrong one, although its workloads are ready. */
+  ENDPOINTS,
   /** A network policy closes a route. */
   NETWORK_POLICY,
   /**

@@ -26,6 +26,9 @@ public final class Judge {
 
   private static final int MAX_DIRECTORIES = 5;
 
+  /** By how much a route may follow the readiness of its replicas. */
+  private static final long ENDPOINT_DELAY_NANOS = 2_000_000_000L;
+
   private final Map<String, Harm> harms = new HashMap<>();
 
   /** The workloads that lack replicas. Their routes and replacements add nothing to that. */
@@ -51,6 +54,7 @@ public final class Judge {
       case Observation.Control control -> control(control);
       case Observation.Replicas replicas -> replicas(replicas);
       case Observation.Route route -> route(route);
+      case Observation.RouteGap gap -> routeGap(gap);
       case Observation.FailedStart start -> start(start);
       case Observation.DeletedData(var subject, var requested, var detail) ->
           add(
@@ -185,12 +189,36 @@ public final class Judge {
     if (route.dead().size() > route.deadBefore()
         && !route.requested()
         && Collections.disjoint(broken, route.behind())) {
-      Harm.Reason reason = route.dead().getFirst();
+      Harm.Reason reason =
+          Collections.min(route.dead(), Comparator.comparing(one -> one.doubt().isPresent()));
       add(
           Harm.Kind.ROUTE,
           route.subject(),
-          "requests to " + named(route.subject()) + verb(reason, " fail", " may fail"),
+          (reason.is(HarmCause.ENDPOINTS) ? "some requests to " : "requests to ")
+              + named(route.subject())
+              + verb(reason, " fail", " may fail"),
           reason);
+    }
+  }
+
+  /** The gap of a workload is reported once, and not again for each of its routes. */
+  private void routeGap(Observation.RouteGap gap) {
+    boolean explained =
+        harms.values().stream()
+            .anyMatch(
+                harm ->
+                    harm.is(Harm.Kind.GAP)
+                        && gap.behind().contains(harm.subject())
+                        && harm.extent().gapNanos() + ENDPOINT_DELAY_NANOS >= gap.nanos());
+    if (!explained) {
+      add(
+          new Harm(
+              Harm.Kind.GAP,
+              gap.subject(),
+              "requests to %s fail for about %s"
+                  .formatted(named(gap.subject()), Prose.duration(gap.nanos())),
+              gap.reason(),
+              new Harm.Extent(0, 0, gap.nanos())));
     }
   }
 

@@ -67,6 +67,14 @@ public sealed interface Observation {
       implements Observation {}
 
   /**
+   * A route on which some or all requests have failed for a while.
+   *
+   * @param behind the workloads that it led to
+   */
+  record RouteGap(Harm.Subject subject, Set<Harm.Subject> behind, long nanos, Harm.Reason reason)
+      implements Observation {}
+
+  /**
    * Data that existed before, and no longer does.
    *
    * @param requested whether the command names it

@@ -27,6 +27,12 @@ public record ObjectChange(
     Optional<Rollout> rollout,
     List<String> untried,
     boolean generatedName) {
+  /** Returns the change of an object that has no tasks or pods. */
+  public static ObjectChange of(
+      String kind, String name, Operation operation, List<Setting> settings) {
+    return new ObjectChange(kind, name, operation, settings, Optional.empty(), List.of(), false);
+  }
+
   /** Identifies the object in all runs. */
   List<String> key() {
     return List.of(kind, generatedName ? "" : name);

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.plan;
 
 import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Threshold;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Comparator;
@@ -98,7 +99,7 @@ public record Plan(
         .filter(
             harm ->
                 switch (harm.kind()) {
-                  case GAP -> false;
+                  case GAP -> harm.reason().is(HarmCause.ENDPOINTS);
                   case QUORUM -> errors.isEmpty();
                   case REPLICAS, PROGRESS ->
                       !shown.contains(harm.subject().kind() + " " + harm.subject().name());

@@ -23,9 +23,12 @@ import java.util.stream.Stream;
 
 /**
  * Invents the objects that workloads need and that were not read: always the secrets, and those of
- * each unknown kind.
+ * each unknown kind. Each {@link DerivedSecret} exists too, even if no pod uses it yet.
  */
 final class AssumedObjects {
+  /** "assumed" in Base64. */
+  static final String SECRET_VALUE = "YXNzdW1lZA==";
+
   private static final Pattern MISSING =
       Pattern.compile(
           "(secret|configmap) \"(.+)\" not found|couldn't find key (.+) in (Secret|ConfigMap)"
@@ -48,6 +51,7 @@ final class AssumedObjects {
     capture.all(ApiKind.POD).forEach(objects::findMissing);
     objects.findUnmounted(programs);
     capture.objects().values().stream().flatMap(List::stream).forEach(objects::addFor);
+    capture.custom().objects().values().forEach(one -> one.secret().ifPresent(objects::add));
     return objects.assumed.values().stream().flatMap(byKey -> byKey.values().stream()).toList();
   }
 
@@ -165,14 +169,20 @@ final class AssumedObjects {
     }
   }
 
+  private void add(DerivedSecret secret) {
+    List<Tree> items = secret.keys().stream().map(key -> Tree.of("key", key)).toList();
+    if (saved.find(ApiKind.NAMESPACE, "", secret.namespace()).isPresent()) {
+      addData(ApiKind.SECRET, secret.namespace(), Tree.of("name", secret.name(), "items", items));
+    }
+  }
+
   private void addData(ApiKind kind, String namespace, Tree reference) {
     String name = nameIn(reference);
     String id = kind.kind().toLowerCase(Locale.ROOT) + " " + namespace + "/" + name;
     if (missing.contains(id) || reference.flag("optional")) {
       return;
     }
-    // "assumed" in Base64.
-    String value = kind == ApiKind.SECRET ? "YXNzdW1lZA==" : "assumed";
+    String value = kind == ApiKind.SECRET ? SECRET_VALUE : "assumed";
     var data = new TreeMap<String, String>();
     Stream.concat(Stream.of(reference), reference.trees("items").stream())
         .map(item -> item.text("key"))

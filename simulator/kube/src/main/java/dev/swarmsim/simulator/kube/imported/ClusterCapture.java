@@ -29,9 +29,10 @@ public record ClusterCapture(
     SortedMap<ApiKind, String> unread,
     SortedMap<ApiKind, SortedSet<String>> partial,
     List<String> down,
-    List<String> notes) {
+    List<String> notes,
+    CustomResources custom) {
 
-  /** Creates a capture in which each kind is complete or unknown. */
+  /** Creates a capture in which each kind is complete or unknown, without custom resources. */
   public ClusterCapture(
       Instant captured,
       String version,
@@ -40,7 +41,16 @@ public record ClusterCapture(
       SortedMap<ApiKind, String> unread,
       List<String> down,
       List<String> notes) {
-    this(captured, version, hidden, objects, unread, new TreeMap<>(), down, notes);
+    this(
+        captured,
+        version,
+        hidden,
+        objects,
+        unread,
+        new TreeMap<>(),
+        down,
+        notes,
+        CustomResources.UNKNOWN);
   }
 
   /** Returns the objects of a kind; see {@link #knows} for whether there may be more. */
@@ -69,11 +79,20 @@ public record ClusterCapture(
   /** Returns this capture without its hash key. */
   public ClusterCapture withoutKey() {
     return new ClusterCapture(
-        captured, version, HiddenValues.NONE, objects, unread, partial, down, notes);
+        captured,
+        version,
+        HiddenValues.NONE,
+        objects,
+        unread,
+        partial,
+        down,
+        notes,
+        custom.withoutKey());
   }
 
   /** Returns this capture with nodes that are powered off. */
   public ClusterCapture withDown(List<String> nodes) {
-    return new ClusterCapture(captured, version, hidden, objects, unread, partial, nodes, notes);
+    return new ClusterCapture(
+        captured, version, hidden, objects, unread, partial, nodes, notes, custom);
   }
 }

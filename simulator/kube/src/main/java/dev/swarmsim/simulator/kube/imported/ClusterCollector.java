@@ -45,12 +45,28 @@ public final class ClusterCollector {
   private final Set<String> namedByFile = new TreeSet<>();
   private final SavedCoverage coverage = new SavedCoverage();
   private final DamagedValues damaged = new DamagedValues();
+  private final CustomCollector custom;
 
   /** By kind and key, the resource version of each object; never iterated. */
   private final Map<String, Long> revisions = new HashMap<>();
 
   private String version = "";
   private Optional<Instant> savedAt = Optional.empty();
+
+  /** Creates a collector that keeps only the names of custom resources. */
+  public ClusterCollector() {
+    this(HiddenValues.NONE);
+  }
+
+  /** Creates a collector that hashes the fields of custom resources with a key. */
+  public ClusterCollector(HiddenValues key) {
+    this.custom = new CustomCollector(key);
+  }
+
+  /** Returns the collector of the custom resources. */
+  public CustomCollector custom() {
+    return custom;
+  }
 
   /** Adds saved output that the user has named. */
   public void read(String source, String text) {
@@ -125,6 +141,7 @@ public final class ClusterCollector {
         savedAt = Optional.of(Instant.parse(document.text("at")));
       } else if (document.size() == 1 && document.has("read")) {
         SavedKinds.named(document.text("read")).ifPresent(this::complete);
+        custom.complete(document.text("read"));
       } else if (document.has("selfLink") && document.has("Items")) {
         throw new ImportException(
             "an old kubectl has written its internal types here, and not those of the API; save the"
@@ -177,7 +194,7 @@ public final class ClusterCollector {
   private Optional<Tree> addObject(String source, boolean named, Tree object) {
     Optional<ApiKind> known = SavedKinds.of(object, source).filter(any -> object.has("metadata"));
     if (known.isEmpty()) {
-      if (!object.name().isEmpty() && object.has("kind")) {
+      if (!custom.offer(object) && !object.name().isEmpty() && object.has("kind")) {
         note("objects of the kinds", object.text("kind") + " (" + object.text("apiVersion") + ")");
       }
       return Optional.empty();
@@ -366,6 +383,7 @@ public final class ClusterCollector {
         unread,
         coverage.partial(lists),
         List.of(),
-        notes);
+        notes,
+        custom.capture(objects.getOrDefault(ApiKind.SERVICE, new TreeMap<>())));
   }
 }

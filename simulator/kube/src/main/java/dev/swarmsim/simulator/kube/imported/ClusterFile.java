@@ -30,6 +30,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   private final Set<String> uids;
   private final ClusterMachines machines;
   private final long bytes;
+  private final boolean dualStack;
   private final UnsavedOwners unsavedOwners;
 
   // Derived from the capture when they are first used, once for all runs; null before that.
@@ -45,6 +46,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
     this.capture = capture;
     this.uids = uids(capture);
     this.bytes = base.bytes;
+    this.dualStack = base.dualStack;
     this.unsavedOwners = new UnsavedOwners(capture, uids);
     this.programs = base.programs();
     this.foreignParts = base.foreignParts();
@@ -61,6 +63,12 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
     this.groups = new GrowingGroups(capture, standIns.nodeGroups());
     this.capture = capture;
     this.uids = uids(capture);
+    this.dualStack =
+        Stream.concat(
+                capture.all(ApiKind.SERVICE).stream().map(one -> one.texts("spec.clusterIPs")),
+                capture.all(ApiKind.NODE).stream().map(one -> one.texts("spec.podCIDRs")))
+            .flatMap(List::stream)
+            .anyMatch(address -> address.contains(":"));
     this.unsavedOwners = new UnsavedOwners(capture, uids);
     this.machines = new ClusterMachines(capture, groups.spares());
     this.bytes =
@@ -195,9 +203,23 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
 
   @Override
   public Tree withPlaceholders(ApiKind kind, Tree written, Tree stored) {
+    if (kind == ApiKind.SECRET && isAssumed(stored)) {
+      // The type of a stand-in is a guess, and cannot be changed.
+      return written.put("type", stored.get("type"));
+    }
     return capture.hidden().canCompare() && capture.objects().containsKey(kind)
         ? PrivateValues.recognize(capture.hidden(), kind, written, stored)
         : written;
+  }
+
+  /** Returns whether an object of the copy stands in for one that was not read. */
+  public boolean isAssumed(Tree object) {
+    return assumed().stream().anyMatch(one -> one.uid().equals(object.uid()));
+  }
+
+  @Override
+  public boolean isDualStack() {
+    return dualStack;
   }
 
   /** Returns what was read, which also says which kinds are unknown. */
@@ -353,6 +375,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
                 && !service.key().equals("default/kubernetes"));
     new ImportedDisks(capture).addNotes(notes);
     foreignParts().addNotes(notes);
+    capture.custom().addNotes(notes);
     return notes;
   }
 

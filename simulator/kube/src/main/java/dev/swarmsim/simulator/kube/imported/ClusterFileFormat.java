@@ -69,6 +69,7 @@ final class ClusterFileFormat {
     ImportedKinds.ALL.stream()
         .filter(lists::containsKey)
         .forEach(kind -> writeList(kind.plural(), lists.get(kind), text));
+    capture.custom().write(field, (name, items) -> writeList(name, items, text));
     return Checksum.seal(text.append("\n}").toString()) + "\n";
   }
 
@@ -137,6 +138,7 @@ final class ClusterFileFormat {
         unread,
         partial,
         file.texts("down"),
-        file.texts("notes"));
+        file.texts("notes"),
+        CustomResources.of(file));
   }
 }

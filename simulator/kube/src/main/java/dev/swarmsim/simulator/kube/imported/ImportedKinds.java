@@ -94,7 +94,10 @@ public final class ImportedKinds {
             Collectors.joining(
                 " ",
                 "{ date -u +'{\"at\": \"%FT%TZ\"}'; kubectl version -o json; for kind in ",
-                "; do kubectl get $kind -A -o json && echo \"{\\\"read\\\": \\\"$kind\\\"}\"; done;"
+                " "
+                    + String.join(" ", CustomResources.FIXED_LISTS)
+                    + " $(kubectl get crd -o name | cut -d/ -f2); do kubectl get $kind -A -o json"
+                    + " --show-managed-fields && echo \"{\\\"read\\\": \\\"$kind\\\"}\"; done;"
                     + " } > saved.json"));
   }
 
@@ -105,6 +108,8 @@ public final class ImportedKinds {
         .map(name -> name.plural() + (name.group().isEmpty() ? "" : "." + name.group()))
         .collect(
             Collectors.joining(
-                ",", "kubectl create clusterrole swarmsim-import --verb=list --resource=", ""));
+                ",",
+                "kubectl create clusterrole swarmsim-import --verb=list --resource=",
+                "," + String.join(",", CustomResources.FIXED_LISTS)));
   }
 }

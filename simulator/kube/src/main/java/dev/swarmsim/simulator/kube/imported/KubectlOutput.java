@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -48,6 +49,9 @@ public final class KubectlOutput {
 
   /** Present if the events are read, and nothing else. */
   private final Optional<Consumer<Tree>> events;
+
+  /** Present if only what it returns is kept of each item of a list. */
+  private Optional<UnaryOperator<Tree>> reduce = Optional.empty();
 
   private boolean hasEvent;
 
@@ -104,10 +108,21 @@ public final class KubectlOutput {
    * @throws ImportException if it is malformed; the message quotes none of it
    */
   public static List<Tree> read(Reader input, Runnable eachItem) {
+    return new KubectlOutput(input, eachItem, Optional.empty()).documents();
+  }
+
+  /** Like {@link #read}, but it keeps only a reduced form of each item of a list. */
+  public static List<Tree> readReduced(
+      Reader input, UnaryOperator<Tree> reduce, Runnable eachItem) {
     var output = new KubectlOutput(input, eachItem, Optional.empty());
+    output.reduce = Optional.of(reduce);
+    return output.documents();
+  }
+
+  private List<Tree> documents() {
     try {
-      output.split();
-      return output.documents;
+      split();
+      return documents;
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     } catch (ImportException tooLarge) {
@@ -115,7 +130,7 @@ public final class KubectlOutput {
     } catch (JsonException | IllegalArgumentException malformed) {
       throw new ImportException(
           "the JSON or YAML that begins in line %s is damaged or cut off; save it again"
-              .formatted(output.documentLine));
+              .formatted(documentLine));
     }
   }
 
@@ -142,6 +157,7 @@ public final class KubectlOutput {
   private Object parse(String text) {
     boolean dropped =
         events.isPresent()
+            || reduce.isPresent()
             || text.contains("\"involvedObject\":")
             || text.contains("\"regarding\":");
     return (dropped ? new SharedTrees() : json).parse(text);
@@ -327,8 +343,11 @@ public final class KubectlOutput {
 
   private void addItem(Object value) {
     item.setLength(0);
-    // One item stays, so that the list does not look empty.
-    if (!consume(value) || items.isEmpty()) {
+    if (reduce.isPresent() && value instanceof Tree object) {
+      items.add(reduce.get().apply(object));
+      countItem();
+    } else if (!consume(value) || items.isEmpty()) {
+      // One item stays, so that the list does not look empty.
       items.add(value);
       countItem();
     }

@@ -85,7 +85,8 @@ final class NodeSurroundings {
         capture.unread(),
         partial,
         capture.down(),
-        capture.notes());
+        capture.notes(),
+        capture.custom());
   }
 
   private static boolean mayPreempt(ClusterCapture capture, Tree node) {

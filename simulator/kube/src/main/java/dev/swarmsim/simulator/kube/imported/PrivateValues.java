@@ -29,7 +29,8 @@ import java.util.regex.Pattern;
  * template of its replica set. Labels stay, since selectors need them.
  */
 public final class PrivateValues {
-  private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+  /** The annotation in which kubectl apply records its manifest. */
+  public static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   /** Annotations that controllers, kubectl and helm act on, and that hold no free text. */
   private static final Pattern PUBLIC_ANNOTATION =
@@ -122,7 +123,8 @@ public final class PrivateValues {
         capture.unread(),
         capture.partial(),
         capture.down(),
-        notes);
+        notes,
+        capture.custom());
   }
 
   private Tree hide(ApiKind kind, Tree object) {
@@ -139,14 +141,21 @@ public final class PrivateValues {
    * manifest no longer has.
    */
   private static Optional<Tree> applied(ApiKind kind, Tree object) {
-    if (kind == ApiKind.CUSTOM) {
+    try {
+      return lastApplied(object)
+          .filter(applied -> ApiKind.of(applied).equals(Optional.of(kind)))
+          .map(applied -> new TreeDecoder(false).decode(kind.type(), applied));
+    } catch (IllegalArgumentException unreadable) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the manifest that kubectl apply has recorded in an object. */
+  public static Optional<Tree> lastApplied(Tree object) {
+    String text = object.annotations().value(LAST_APPLIED);
     try {
-      return Tree.fromJson(Json.parseWhole(object.annotations().value(LAST_APPLIED)))
-                  instanceof Tree applied
-              && ApiKind.of(applied).equals(Optional.of(kind))
-          ? Optional.of(new TreeDecoder(false).decode(kind.type(), applied))
+      return !text.isEmpty() && Tree.fromJson(Json.parseWhole(text)) instanceof Tree manifest
+          ? Optional.of(manifest)
           : Optional.empty();
     } catch (JsonException | IllegalArgumentException unreadable) {
       return Optional.empty();

@@ -91,7 +91,7 @@ final class StartingObjects {
         switch (kind) {
           case NODE -> withRange(object);
           case BUDGET -> file.operator().countable(object, pods);
-          case SERVICE -> withOneFamily(object);
+          case SERVICE -> withOneAddress(object);
           case CRON_JOB -> withoutMissedRun(object);
           default -> object;
         });
@@ -156,7 +156,8 @@ final class StartingObjects {
     return node.with("spec.podCIDR", range).with("spec.podCIDRs", List.of(range));
   }
 
-  private static Tree withOneFamily(Tree service) {
+  /** It keeps its families, which its manifest names too. */
+  private static Tree withOneAddress(Tree service) {
     if (!service.texts("spec.ipFamilies").contains("IPv6")) {
       return service;
     }
@@ -165,11 +166,7 @@ final class StartingObjects {
             .filter(Addresses::isValid)
             .findFirst()
             .orElse("None");
-    return service
-        .with("spec.clusterIP", address)
-        .with("spec.clusterIPs", List.of(address))
-        .with("spec.ipFamilies", List.of("IPv4"))
-        .with("spec.ipFamilyPolicy", "SingleStack");
+    return service.with("spec.clusterIP", address).with("spec.clusterIPs", List.of(address));
   }
 
   /**

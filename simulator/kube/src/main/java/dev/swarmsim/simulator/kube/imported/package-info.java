@@ -7,6 +7,9 @@
  *       {@code ClusterCollector} makes a {@code ClusterCapture} of the {@code ImportedKinds}, and
  *       {@code PrivateValues} hides values. {@code SavedKinds}, {@code SavedCoverage} and {@code
  *       DamagedValues} interpret dumps.
+ *   <li>{@code CustomCollector} reduces custom resources to {@code CustomResources}: each {@code
+ *       CustomDefinition} to its defaults, and each {@code CustomObject} to hashes of its {@code
+ *       CustomFields} with each {@code ServiceReference} and its {@code DerivedSecret}.
  *   <li>The file has only what was read. {@code ClusterMachines}, {@code StartingObjects}, {@code
  *       AssumedObjects}, {@code ObservedPrograms} and {@code ForeignParts} derive the rest whenever
  *       it is opened. {@code StartingStore} is what etcd then holds.

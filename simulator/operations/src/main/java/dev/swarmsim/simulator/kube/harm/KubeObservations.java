@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
+import dev.swarmsim.simulator.kube.imported.DerivedSecret;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
@@ -46,6 +47,8 @@ public final class KubeObservations {
   private final List<Observation> earlier = new ArrayList<>();
   private Optional<String> withoutQuorum = Optional.empty();
   private Collection<String> lostZones = List.of();
+  private List<Observation> routeGaps = List.of();
+  private List<CustomRoute> customRoutes = List.of();
 
   public KubeObservations(KubeRehearsal run, WorkloadWatch watch) {
     this.run = run;
@@ -64,6 +67,13 @@ public final class KubeObservations {
   public KubeObservations between(Optional<String> node, List<Observation> seen) {
     withoutQuorum = node;
     earlier.addAll(seen);
+    return this;
+  }
+
+  /** Adds what only a plan follows: its services over time, and the custom resources. */
+  public KubeObservations withRoutes(RouteWatch measured, List<CustomRoute> custom) {
+    routeGaps = measured.gaps();
+    customRoutes = custom;
     return this;
   }
 
@@ -120,10 +130,11 @@ public final class KubeObservations {
     touched.stream().filter(deletions::isRemoved).forEach(one -> seen.addAll(data.ofRemoved(one)));
     seen.addAll(data.until(after, touched.stream().map(watch::impact).toList()));
     if (after.hasQuorum()) {
-      seen.addAll(
-          new KubeRoutes(before, unknowns)
-              .until(
-                  after, changed::contains, one -> deletions.isRemoved(one) || wasCrashing(one)));
+      var routes = new KubeRoutes(before, unknowns);
+      Predicate<KubeWorkload> gone = one -> deletions.isRemoved(one) || wasCrashing(one);
+      seen.addAll(routes.until(after, changed::contains, gone));
+      customRoutes.forEach(route -> seen.addAll(routes.ofCustom(route, after, gone)));
+      seen.addAll(routeGaps);
       seen.addAll(deletions.observations());
       seen.addAll(earlier.isEmpty() ? evictions() : List.of());
     }
@@ -215,7 +226,9 @@ public final class KubeObservations {
     }
     for (UserWrite write : watch.writes()) {
       var written = new Harm.Subject("secret", write.request().namespace() + "/" + write.name());
-      if (write.request().kind() == ApiKind.SECRET && reason.named().contains(written)) {
+      if (write.request().kind() == ApiKind.SECRET
+          && reason.named().contains(written)
+          && !DerivedSecret.isStandIn(write.result().body())) {
         return reason;
       }
     }

@@ -9,11 +9,13 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Observation;
+import dev.swarmsim.simulator.kube.imported.ServiceReference;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +30,7 @@ import java.util.stream.Stream;
  * Follows each service, ingress and webhook to the pods that respond, through the proxy's endpoints
  * and the network policies.
  *
- * <p>Programs do not run, so a port is assumed to be open. The exception is a service that is
- * changed to a port which its pods do not declare, although they declare others.
+ * <p>Programs do not run, so a port is assumed to be open, except for the {@link StrayEnds}.
  */
 public final class KubeRoutes {
 
@@ -41,16 +42,13 @@ public final class KubeRoutes {
   /** By namespace and address, as far as they were needed. */
   private final Map<String, Map<String, List<Tree>>> podsByAddress = new HashMap<>();
 
-  /** A pod that responds on a port. */
-  private record End(Tree pod, String protocol, int port) {}
-
   /**
    * One port of a service, or one path of an ingress.
    *
-   * @param dead why nothing responds
+   * @param dead why some or all requests fail
    * @param idle whether that is only because its workload has no ready pod
    */
-  private record Path(List<End> ends, Optional<Harm.Reason> dead, boolean idle) {
+  private record Path(List<ServiceEnd> ends, Optional<Harm.Reason> dead, boolean idle) {
     /** It leads to something that the copy does not know. */
     static final Path ELSEWHERE = new Path(List.of(), Optional.empty(), false);
 
@@ -119,7 +117,7 @@ public final class KubeRoutes {
               List<KubeWorkload> behind =
                   old.stream()
                       .flatMap(path -> path.ends().stream())
-                      .map(end -> state.workload(end.pod()))
+                      .map(ServiceEnd::workload)
                       .distinct()
                       .toList();
               // A new service may come before its workload. A webhook is needed even if its
@@ -138,6 +136,22 @@ public final class KubeRoutes {
                       dead(old.stream()).size(),
                       dead(counted)));
             });
+    return seen;
+  }
+
+  /** Returns each reference of a custom resource to a service that is broken at a later time. */
+  List<Observation> ofCustom(CustomRoute route, KubeState later, Predicate<KubeWorkload> removed) {
+    var seen = new ArrayList<Observation>();
+    for (ServiceReference reference : route.services()) {
+      Optional<Harm.Reason> broken = route.broken(reference, state, later);
+      if (broken.isPresent() && unknowns.unread().knows(ApiKind.SERVICE, reference.namespace())) {
+        Tree old = state.objects().find(ApiKind.SERVICE, reference.key()).orElse(Tree.EMPTY);
+        List<KubeWorkload> behind = allEnds(old).map(ServiceEnd::workload).distinct().toList();
+        boolean requested = !behind.isEmpty() && behind.stream().allMatch(removed);
+        seen.add(
+            new Observation.Route(route.subject(), Set.of(), requested, 0, List.of(broken.get())));
+      }
+    }
     return seen;
   }
 
@@ -303,7 +317,7 @@ public final class KubeRoutes {
   }
 
   private Path path(Tree service, Tree port) {
-    List<End> ends = ends(service, port);
+    List<ServiceEnd> ends = ends(service, port);
     if (service.text("spec.type").equals("ExternalName")
         || (ends.isEmpty() && !service.has("spec.selector"))) {
       return Path.ELSEWHERE;
@@ -311,14 +325,8 @@ public final class KubeRoutes {
       return withoutEndpoints(service, port);
     }
     var policies = new NetworkPolicies(state.objects());
-    List<End> open =
-        ends.stream()
-            .filter(
-                end ->
-                    end.pod().flag("spec.hostNetwork")
-                        || !policies.closes(end.pod(), end.protocol(), end.port()))
-            .toList();
-    End first = ends.getFirst();
+    List<ServiceEnd> open = ends.stream().filter(end -> end.isOpen(policies)).toList();
+    ServiceEnd first = ends.getFirst();
     if (open.isEmpty()) {
       return Path.broken(
           HarmCause.NETWORK_POLICY,
@@ -328,16 +336,31 @@ public final class KubeRoutes {
                       policies.selecting(first.pod(), "Ingress").stream().map(Tree::name).toList()),
                   first.port()));
     }
-    return open.stream().anyMatch(end -> listens(service, end))
-        ? new Path(open, Optional.empty(), false)
-        : Path.broken(
-            HarmCause.OTHER,
-            "it now leads to the port %s/%s, which its pods do not declare"
-                .formatted(first.port(), first.protocol()));
+    return new Path(open, earlier.flatMap(old -> stray(service, open, old)), false);
+  }
+
+  /** Returns why requests to some endpoints fail; a certain reason, if there is one. */
+  private Optional<Harm.Reason> stray(Tree service, List<ServiceEnd> ends, KubeRoutes old) {
+    StrayEnds strays =
+        old.straysOf(old.state.objects().find(ApiKind.SERVICE, service.key()).orElse(Tree.EMPTY));
+    List<ServiceEnd> all = StrayEnds.samples(allEnds(service).toList());
+    return StrayEnds.samples(ends).stream()
+        .flatMap(end -> strays.of(end, all).stream())
+        .min(Comparator.comparing(reason -> reason.doubt().isPresent()));
+  }
+
+  /** Returns the judge of the later endpoints of a service, which is empty if it is new. */
+  StrayEnds straysOf(Tree service) {
+    return new StrayEnds(state, service, allEnds(service).toList());
+  }
+
+  /** Returns whether a port of a service leads to a pod that responds. */
+  boolean works(Tree service, Tree port) {
+    return !path(service, port).ends().isEmpty();
   }
 
   /** Pods on the network of one node have the same address. */
-  private List<End> ends(Tree service, Tree port) {
+  private List<ServiceEnd> ends(Tree service, Tree port) {
     Selector selector = selector(service);
     return proxy.ready(service, port).stream()
         .flatMap(
@@ -347,7 +370,10 @@ public final class KubeRoutes {
                     .getOrDefault(backend.address(), List.of())
                     .stream()
                     .filter(pod -> selector.matches(pod.labels()))
-                    .map(pod -> new End(pod, port.text("protocol"), backend.port())))
+                    .map(
+                        pod ->
+                            new ServiceEnd(
+                                pod, state.workload(pod), port.text("protocol"), backend.port())))
         .toList();
   }
 
@@ -361,33 +387,11 @@ public final class KubeRoutes {
     return Selector.ofLabels(service.tree("spec.selector"));
   }
 
-  private boolean listens(Tree service, End end) {
-    List<Tree> declared =
-        Pods.lastingContainers(end.pod())
-            .flatMap(container -> container.trees("ports").stream())
-            .toList();
-    if (declared.isEmpty()
-        || declared.stream()
-            .anyMatch(
-                one ->
-                    one.count("containerPort") == end.port()
-                        && one.text("protocol").equals(end.protocol()))) {
-      return true;
-    }
-    Set<String> had = numbers(earlierEnds(service));
-    // A port that is added beside the old ones takes nothing away.
-    return had.contains(end.protocol() + end.port()) || numbers(allEnds(service)).containsAll(had);
-  }
-
-  private static Set<String> numbers(Stream<End> ends) {
-    return ends.map(end -> end.protocol() + end.port()).collect(Collectors.toSet());
-  }
-
-  private Stream<End> allEnds(Tree service) {
+  Stream<ServiceEnd> allEnds(Tree service) {
     return service.trees("spec.ports").stream().flatMap(port -> ends(service, port).stream());
   }
 
-  private Stream<End> earlierEnds(Tree service) {
+  private Stream<ServiceEnd> earlierEnds(Tree service) {
     return earlier.stream()
         .flatMap(
             old ->

@@ -95,7 +95,8 @@ final class EarlierCluster {
             later.unread(),
             later.partial(),
             later.down(),
-            later.notes());
+            later.notes(),
+            later.custom());
     return Optional.of(
         new EventImport.Start(ClusterFile.parse(ClusterFile.of(earlier).text()), startNanos));
   }

@@ -120,6 +120,9 @@ public final class ClusterDrift {
         && now.all(ApiKind.VOLUME).stream().anyMatch(volume -> volume.has("spec.csi"))) {
       warnings.add("Assumed to be unchanged, since an import lacks them: csidrivers.");
     }
+    if (old.custom().count() + now.custom().count() > 0) {
+      warnings.add("Not compared: custom resources, which only plan compares with manifests.");
+    }
     if (now.captured().isBefore(old.captured())) {
       warnings.add("The second file is the older one.");
     }

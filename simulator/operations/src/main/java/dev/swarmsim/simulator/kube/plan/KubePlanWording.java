@@ -16,10 +16,19 @@ import dev.swarmsim.simulator.text.Prose;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Words the plan of a kubectl command. */
+/**
+ * Words the plan of a kubectl command.
+ *
+ * @param imports the sentences on what another import would settle
+ */
 record KubePlanWording(
-    KubeState before, KubeState after, KubeUnknowns unknowns, List<String> assumed)
+    KubeState before,
+    KubeState after,
+    KubeUnknowns unknowns,
+    List<String> assumed,
+    List<String> imports)
     implements PlanWording {
   /** kubectl may warn of each object, as when helm has created them. */
   private static final int MAX_WARNINGS = 3;
@@ -79,13 +88,15 @@ record KubePlanWording(
         ? List.of()
         : List.of(
             new Block.Paragraph(
-                Tone.PLAIN, "its kind was not read, so it may be new, changed or the same"));
+                Tone.PLAIN, "it cannot be compared, so it may be new, changed or the same"));
   }
 
   @Override
   public List<Block> remarks(Forecast forecast, Map<String, Object> json) {
     json.put("assumptions", assumed);
-    return assumed.stream().<Block>map(text -> new Block.Paragraph(Tone.WARNING, text)).toList();
+    return Stream.concat(assumed.stream(), imports.stream())
+        .<Block>map(text -> new Block.Paragraph(Tone.WARNING, text))
+        .toList();
   }
 
   @Override

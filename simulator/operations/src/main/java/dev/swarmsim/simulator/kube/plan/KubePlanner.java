@@ -1,8 +1,6 @@
 package dev.swarmsim.simulator.kube.plan;
 
-import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.object.Owners;
-import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.PodAdmission;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -10,6 +8,7 @@ import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.kube.harm.KubeObservations;
+import dev.swarmsim.simulator.kube.harm.RouteWatch;
 import dev.swarmsim.simulator.kube.imported.ImportedKinds;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
@@ -30,12 +29,11 @@ import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Plans a kubectl command by running it in a rehearsal. */
 public final class KubePlanner {
@@ -80,87 +78,35 @@ public final class KubePlanner {
     WorkloadWatch watch = rehearsal.watch();
     KubeState before = watch.before();
     KubeUnknowns unknowns = rehearsal.unknowns();
+    var routes = new RouteWatch(rehearsal, watch);
     CommandEnd end = rehearsal.kubectl(words, request.files());
     KubeState submitted = rehearsal.state();
+    var custom = new CustomChanges(rehearsal, before, words, request.files());
     List<UserWrite> writes = watch.writes();
+    custom.createSecrets();
     List<String> assumed = rehearsal.releaseNodes(watch);
     rehearsal.settle();
     watch.close();
     KubeState after = rehearsal.state();
-    var observations = new KubeObservations(rehearsal, watch);
+    var observations = new KubeObservations(rehearsal, watch).withRoutes(routes, custom.routes());
     KubectlErrors errors =
         KubectlErrors.of(words, end, writes, kind -> unknowns.unread().anywhere(kind), withValues);
-    var doubts = new TreeSet<>(watch.doubts());
-    doubts.addAll(errors.doubts());
-    var changes = new TreeMap<String, ObjectChange>(NaturalOrder.INSTANCE);
-    Set<String> tried =
-        before.objects().unsorted(ApiKind.POD).stream()
-            .filter(Pods::isReady)
-            .flatMap(pod -> ObjectDiff.images(pod).stream())
-            .collect(Collectors.toSet());
-    var unimported = new TreeSet<String>();
+    errors.undefined().forEach(custom::addUndefined);
+    var written = new WrittenObjects(unknowns, before, submitted, observations, custom, withValues);
+    writes.stream()
+        .filter(write -> write.result().succeeded() && !write.isEviction())
+        .forEach(written::add);
+    var doubts = new TreeSet<>(watch.doubts(write -> custom.isUnchanged(write.result().body())));
+    Stream.of(errors.doubts(), custom.doubts(), written.doubts()).forEach(doubts::addAll);
     var unchanged = new TreeSet<String>(NaturalOrder.INSTANCE);
     end.output()
         .lines()
         .map(UNCHANGED::matcher)
         .filter(Matcher::matches)
         .forEach(line -> unchanged.add(line.group(1)));
-    for (UserWrite write :
-        writes.stream().filter(one -> one.result().succeeded() && !one.isEviction()).toList()) {
-      ApiKind kind = write.request().kind();
-      String namespace = write.request().namespace();
-      String key =
-          write.request().verb() == ApiRequest.Verb.CREATE
-              ? kind.key(write.result().body())
-              : write.request().key();
-      Tree old = before.objects().find(kind, key).orElse(Tree.EMPTY);
-      boolean removed = write.request().verb() == ApiRequest.Verb.DELETE;
-      Tree now = submitted.objects().find(kind, key).orElse(Tree.EMPTY);
-      List<ObjectChange.Setting> settings =
-          removed
-              ? List.of()
-              : old.isEmpty()
-                  ? ObjectDiff.summary(now)
-                  : ObjectDiff.between(kind, old, now, withValues);
-      if (!removed
-          && !old.isEmpty()
-          && settings.isEmpty()
-          && old.tree("spec").equals(now.tree("spec"))) {
-        unchanged.add(kind.resource().qualified(noun(kind)) + "/" + write.name());
-        continue;
-      }
-      (ImportedKinds.ALL.contains(kind) ? doubts : unimported)
-          .addAll(unknowns.unread().in(namespace, kind));
-      unknowns.ofChange(old).filter(any -> kind != ApiKind.POD).ifPresent(doubts::add);
-      if (settings.stream().anyMatch(setting -> setting.name().equals("replicas"))) {
-        doubts.addAll(unknowns.unread().in(namespace, ApiKind.AUTOSCALER));
-      }
-      if (unknowns.lacksHashKey() && settings.stream().anyMatch(ObjectDiff::isHidden)) {
-        doubts.add("hidden values, which the file has no key to compare");
-      }
-
-      var workload = new KubeWorkload(kind.kind(), namespace, write.name());
-      String name = write.label();
-      boolean hasPods =
-          KubeWorkload.KINDS.contains(kind)
-              || (kind == ApiKind.POD && Owners.controller(removed ? old : now).isEmpty());
-      ObjectChange.Operation operation =
-          removed
-              ? ObjectChange.Operation.REMOVE
-              : old.isEmpty() ? ObjectChange.Operation.ADD : ObjectChange.Operation.CHANGE;
-      changes.put(
-          noun(kind) + " " + name,
-          new ObjectChange(
-              noun(kind),
-              name,
-              unknowns.unread().knows(kind, namespace) ? operation : ObjectChange.Operation.UNKNOWN,
-              unknowns.unread().knows(kind, namespace) ? settings : List.of(),
-              hasPods ? Optional.of(observations.rollout(workload)) : Optional.empty(),
-              ObjectDiff.images(now).stream()
-                  .filter(image -> !removed && !tried.contains(image))
-                  .toList(),
-              false));
-    }
+    Stream.of(custom.unchanged(), written.unchanged()).forEach(unchanged::addAll);
+    var changes = new TreeMap<String, ObjectChange>(NaturalOrder.INSTANCE);
+    written.changes().forEach(one -> changes.put(one.kind() + " " + one.name(), one));
     removedWith(before, after, observations)
         .forEach(one -> changes.putIfAbsent(one.kind() + " " + one.name(), one));
     for (WorkloadImpact impact : watch.impacts()) {
@@ -179,14 +125,15 @@ public final class KubePlanner {
                 false));
       }
     }
+    List<ObjectChange> all =
+        Stream.concat(changes.values().stream(), custom.changes().stream()).toList();
     ScenarioSpec run = rehearsal.scenario();
     List<Harm> harms = observations.finalHarms();
     doubts.addAll(Harm.doubts(harms));
     doubts.addAll(rehearsal.doubts());
-    // No import has secrets or roles. They decide the answer only if nothing else changes.
-    if (changes.values().stream()
-        .allMatch(one -> one.operation() == ObjectChange.Operation.UNKNOWN)) {
-      doubts.addAll(unimported);
+    // Kinds that no import has decide the answer only if nothing else changes.
+    if (all.stream().allMatch(one -> one.operation() == ObjectChange.Operation.UNKNOWN)) {
+      doubts.addAll(written.unimported());
     }
 
     // kubectl has given up on evictions that the real cluster may allow.
@@ -195,14 +142,26 @@ public final class KubePlanner {
             && !observations.evictions().isEmpty()
             && Judge.harms(observations.evictions()).stream().noneMatch(Harm::isCertain);
     return new Plan(
-        List.copyOf(changes.values()),
-        mayDrain ? List.of() : errors.lines(),
-        KubectlErrors.warnings(end, withValues),
+        all,
+        mayDrain
+            ? List.of()
+            : Stream.concat(errors.lines().stream(), custom.errors().stream()).toList(),
+        warnings(end, unknowns, withValues),
         List.copyOf(unchanged),
         harms,
         List.copyOf(doubts),
-        new KubePlanWording(before, after, unknowns, assumed),
+        new KubePlanWording(before, after, unknowns, assumed, custom.advice()),
         run);
+  }
+
+  /**
+   * The secrets of a copy are stand-ins, so a missing annotation says nothing about the real ones.
+   */
+  private static List<String> warnings(CommandEnd end, KubeUnknowns unknowns, boolean withValues) {
+    boolean standIns = !unknowns.unread().knows(ApiKind.SECRET);
+    return KubectlErrors.warnings(end, withValues).stream()
+        .filter(text -> !(standIns && text.startsWith("resource secrets/")))
+        .toList();
   }
 
   /**

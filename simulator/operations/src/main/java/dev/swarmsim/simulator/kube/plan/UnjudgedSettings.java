@@ -38,6 +38,9 @@ final class UnjudgedSettings {
     if (change.operation() == ObjectChange.Operation.REMOVE) {
       return List.of("what uses it");
     }
+    if (change.kind().equals("secret") && change.operation() == ObjectChange.Operation.UNKNOWN) {
+      return List.of("data");
+    }
     var parts = new TreeSet<String>();
     for (ObjectChange.Setting setting : change.settings()) {
       String name = PREFIX.matcher(setting.name()).replaceFirst("");

@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.imported.CustomResources;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
@@ -205,9 +206,7 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
         unknowns().noteStandIn(change.after());
       }
       probe.rejections().committed(change);
-      if (change.kind() == ApiKind.POD) {
-        open().forEach(watch -> watch.podChanged(change));
-      }
+      open().forEach(watch -> watch.committed(change));
     }
 
     @Override
@@ -225,7 +224,12 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
         return Optional.of(
             result -> probe.rejections().created(request, result, probe.software().nowNanos()));
       }
-      if (request == internal || request.isRead() || open().isEmpty()) {
+      // The API server creates the default roles when kubectl first needs one.
+      boolean isDefaultRole =
+          CustomResources.ROLES.contains(request.kind())
+              && request.verb() == ApiRequest.Verb.CREATE
+              && !request.isFromUser();
+      if (request == internal || isDefaultRole || request.isRead() || open().isEmpty()) {
         return Optional.empty();
       }
       Tree before = probe.objects().find(request.kind(), request.key()).orElse(Tree.EMPTY);

@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.imported.GrowingGroups;
+import dev.swarmsim.simulator.kube.imported.PrivateValues;
 import dev.swarmsim.simulator.kube.imported.StandIns;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
@@ -433,6 +434,25 @@ public final class KubeUnknowns {
         .flatMap(known -> known.capture().all(ApiKind.POD).stream())
         .filter(pod -> Pods.isReady(pod) && state.workload(pod).equals(workload))
         .count();
+  }
+
+  /**
+   * Returns a doubt if a secret's manifest lacks keys that pods use. The copy's secret keeps them,
+   * and the real one may not.
+   */
+  public List<String> ofDroppedKeys(Tree old, Tree now) {
+    if (file.filter(known -> known.isAssumed(old)).isEmpty()) {
+      return List.of();
+    }
+    Tree manifest = PrivateValues.lastApplied(now).orElse(now);
+    Tree written = manifest.tree("data").putAll(manifest.tree("stringData"));
+    return old.tree("data").keys().stream()
+        .filter(key -> written.get(key) == null)
+        .map(
+            key ->
+                "the key %s of the secret %s, which is used and not in the manifest"
+                    .formatted(key, old.key()))
+        .toList();
   }
 
   /** Returns whether the file has hidden values, and no key to recognize an unchanged one. */

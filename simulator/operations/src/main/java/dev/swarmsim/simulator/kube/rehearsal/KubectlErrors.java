@@ -20,11 +20,20 @@ import java.util.stream.Collectors;
  *
  * @param lines the errors that the real kubectl has too
  * @param doubts the errors that may be due only to what the copy lacks
+ * @param undefined the objects whose kinds kubectl does not know, and the real cluster may
  */
-public record KubectlErrors(List<String> lines, List<String> doubts) {
+public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefined> undefined) {
+  /**
+   * An object of a kind that the copy lacks.
+   *
+   * @param apiVersion empty if an argument names it, and no manifest
+   * @param name "..." in that case
+   */
+  public record Undefined(String kind, String apiVersion, String name) {}
+
   private static final Pattern UNKNOWN_KIND =
       Pattern.compile(
-          "no matches for kind \"(.*)\" in version \"(.*)/.*\"|doesn't have a resource type"
+          "no matches for kind \"(.*)\" in version \"((.*)/.*)\"|doesn't have a resource type"
               + " \"(.*)\"");
 
   private static final Pattern PRIVATE_WORD =
@@ -68,8 +77,9 @@ public record KubectlErrors(List<String> lines, List<String> doubts) {
       boolean withValues) {
     var lines = new LinkedHashSet<String>();
     var doubts = new ArrayList<String>();
+    var undefined = new LinkedHashSet<Undefined>();
     if (end.exitCode() == 0) {
-      return new KubectlErrors(List.of(), List.of());
+      return new KubectlErrors(List.of(), List.of(), List.of());
     }
     for (UserWrite write : writes) {
       ApiKind kind = write.request().kind();
@@ -104,10 +114,14 @@ public record KubectlErrors(List<String> lines, List<String> doubts) {
               .findFirst();
       if (!unknown.apply(ApiKind.DEFINITION).isEmpty()
           && custom.find()
-          && !isBuiltIn(custom.group(2))) {
-        doubts.add(
-            "the custom resource %s, whose definition and controller the copy lacks"
-                .formatted(Objects.requireNonNullElse(custom.group(1), custom.group(3))));
+          && !isBuiltIn(custom.group(3))) {
+        undefined.add(
+            custom.group(1) == null
+                ? new Undefined(custom.group(4), "", "...")
+                : new Undefined(
+                    custom.group(1),
+                    custom.group(2),
+                    line.replaceFirst(".*? name: \"([^\"]*)\".*", "$1")));
       } else if (unread.isPresent()) {
         doubts.addAll(unknown.apply(unread.get()));
       } else if (line.matches(
@@ -116,10 +130,10 @@ public record KubectlErrors(List<String> lines, List<String> doubts) {
         lines.add(withValues ? line : withoutInput(withoutArguments(line, words)));
       }
     }
-    if (lines.isEmpty() && doubts.isEmpty()) {
+    if (lines.isEmpty() && doubts.isEmpty() && undefined.isEmpty()) {
       lines.add("exit code " + end.exitCode() + "; --show-run prints its output");
     }
-    return new KubectlErrors(List.copyOf(lines), doubts);
+    return new KubectlErrors(List.copyOf(lines), doubts, List.copyOf(undefined));
   }
 
   /** Returns the warnings of a command, each without the word "Warning". */

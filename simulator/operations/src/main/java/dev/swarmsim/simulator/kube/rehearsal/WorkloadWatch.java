@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -35,6 +37,7 @@ public final class WorkloadWatch {
   private final Map<String, PodGauge> byPod = new HashMap<>();
 
   private final List<UserWrite> writes = new ArrayList<>();
+  private final List<Consumer<CommittedChange>> listeners = new ArrayList<>();
   private boolean closed;
 
   WorkloadWatch(
@@ -90,8 +93,19 @@ public final class WorkloadWatch {
 
   /** Returns what could make the real result of the steps worse, and does not run on the copy. */
   public List<String> doubts() {
+    return doubts(any -> false);
+  }
+
+  /**
+   * Like {@link #doubts()}, without some writes.
+   *
+   * @param unchanged selects those that change nothing in the real cluster
+   */
+  public List<String> doubts(Predicate<UserWrite> unchanged) {
     var doubts = new TreeSet<>(ofRun.get());
-    writes.forEach(write -> doubts.addAll(unknowns.ofWrite(before, write)));
+    writes.stream()
+        .filter(write -> !write.changesNothing() && !unchanged.test(write))
+        .forEach(write -> doubts.addAll(unknowns.ofWrite(before, write)));
     var created = new TreeMap<KubeWorkload, List<Tree>>();
     gauges.keySet().stream()
         .filter(workload -> !workload.is(ApiKind.CRON_JOB))
@@ -121,9 +135,15 @@ public final class WorkloadWatch {
     }
   }
 
-  void podChanged(CommittedChange change) {
+  /** Adds a listener for each committed change, until this is closed. */
+  public void listen(Consumer<CommittedChange> listener) {
+    listeners.add(listener);
+  }
+
+  void committed(CommittedChange change) {
+    listeners.forEach(listener -> listener.accept(change));
     Tree pod = change.object();
-    if (!KubeWorkload.isMirror(pod)) {
+    if (change.kind() == ApiKind.POD && !KubeWorkload.isMirror(pod)) {
       byPod
           .computeIfAbsent(
               pod.uid(),

@@ -60,6 +60,22 @@ final class Questions {
     return advice.verdict() + advice.blocks() + advice.data();
   }
 
+  /** Returns the kind and subject of each harm of a plan; a doubtful one ends with "?". */
+  static List<String> harms(Advice advice) {
+    return ((List<?>) advice.data().get("harms"))
+        .stream()
+            .map(one -> (Map<?, ?>) one)
+            .map(
+                harm ->
+                    "%s %s %s%s"
+                        .formatted(
+                            harm.get("kind"),
+                            harm.get("subjectKind"),
+                            harm.get("subject"),
+                            harm.get("dependsOn") == null ? "" : "?"))
+            .toList();
+  }
+
   static void assertSays(String expected, Advice advice) {
     assertTrue(text(advice).contains(expected), text(advice));
   }

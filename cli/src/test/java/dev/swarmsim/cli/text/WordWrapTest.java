@@ -1,4 +1,4 @@
-package dev.swarmsim.cli.learn.lesson;
+package dev.swarmsim.cli.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

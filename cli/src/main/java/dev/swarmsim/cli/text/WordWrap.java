@@ -1,11 +1,11 @@
-package dev.swarmsim.cli.learn.lesson;
+package dev.swarmsim.cli.text;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** Wraps text at word boundaries. */
-final class WordWrap {
+public final class WordWrap {
   private static final Pattern BEFORE_OPTION = Pattern.compile(" (?=--)");
 
   private WordWrap() {}
@@ -16,7 +16,7 @@ final class WordWrap {
    * @param width the longest line, in characters
    * @param hang indentation of continuation lines
    */
-  static List<String> wrap(String text, int width, int hang) {
+  public static List<String> wrap(String text, int width, int hang) {
     var lines = new ArrayList<String>();
     String rest = text;
     String indent = "";
@@ -44,7 +44,7 @@ final class WordWrap {
    * @param width the longest line, in characters, including the trailing backslash
    * @param hang indentation of continuation lines
    */
-  static List<String> wrapCommand(String command, int width, int hang) {
+  public static List<String> wrapCommand(String command, int width, int hang) {
     var lines = new ArrayList<String>();
     String line = "";
     for (String part : BEFORE_OPTION.splitAsStream(command).toList()) {

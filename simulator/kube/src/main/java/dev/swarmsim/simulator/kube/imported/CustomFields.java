@@ -1,0 +1,155 @@
+package dev.swarmsim.simulator.kube.imported;
+
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.object.TreeJson;
+import dev.swarmsim.simulator.imported.HiddenValues;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Divides a custom resource into the fields that a merge patch can set: scalars, empty objects and
+ * whole lists. Each has a path, such as {@code spec.tls.secretName}.
+ */
+final class CustomFields {
+  /** Stands for an empty object, which has nothing to hide. */
+  static final String EMPTY = "{}";
+
+  private static final Pattern PLAIN_KEY = Pattern.compile("[\\w-]+");
+
+  private static final Pattern BOOKKEEPING =
+      Pattern.compile(
+          "argocd\\.argoproj\\.io/(tracking-id|installation-id|instance)"
+              + "|(kustomize|helm)\\.toolkit\\.fluxcd\\.io/name(space)?"
+              + "|meta\\.helm\\.sh/release-name(space)?");
+
+  private CustomFields() {}
+
+  /** Returns the hash of each field, by its path. */
+  static SortedMap<String, String> hashes(HiddenValues key, String owner, Tree object) {
+    var hashes = new TreeMap<String, String>();
+    // Without the prefix of a placeholder, which would mark the whole file as hidden.
+    values(object)
+        .forEach(
+            (path, value) ->
+                hashes.put(
+                    path,
+                    value.equals(Tree.EMPTY)
+                        ? EMPTY
+                        : key.placeholder(owner, path, TreeJson.of(value)).split(":", 2)[1]));
+    return hashes;
+  }
+
+  /**
+   * Returns the paths that the last manifest had, as kubectl, helm or a server-side apply has
+   * recorded them; empty if there is no such record.
+   */
+  static Optional<Set<String>> applied(Tree stored) {
+    List<Tree> manifests =
+        Stream.concat(
+                PrivateValues.lastApplied(stored).stream(),
+                stored.trees("metadata.managedFields").stream()
+                    .filter(entry -> !entry.has("subresource"))
+                    .filter(
+                        entry ->
+                            entry.text("operation").equals("Apply")
+                                || entry.text("manager").matches("helm(-controller)?"))
+                    .map(entry -> owned(entry.tree("fieldsV1"))))
+            .toList();
+    var paths = new TreeSet<String>();
+    manifests.forEach(manifest -> paths.addAll(values(manifest).keySet()));
+    paths.removeIf(path -> isBookkeeping(path, stored));
+    return manifests.isEmpty() ? Optional.empty() : Optional.of(paths);
+  }
+
+  /** Argo CD, Flux and helm add labels and annotations to the manifests that they apply. */
+  private static boolean isBookkeeping(String path, Tree stored) {
+    String key = path.replaceFirst("^metadata\\.(?:labels|annotations)\\.\"(.*)\"$", "$1");
+    return switch (key) {
+      case "app.kubernetes.io/managed-by" ->
+          stored.annotations().get("meta.helm.sh/release-name") != null;
+      case "app.kubernetes.io/instance" ->
+          stored.trees("metadata.managedFields").stream()
+              .anyMatch(entry -> entry.text("manager").startsWith("argocd"));
+      default -> BOOKKEEPING.matcher(key).matches();
+    };
+  }
+
+  /** Turns a set of managed fields into an object with these fields. A list ends the descent. */
+  private static Tree owned(Tree fields) {
+    var object = new TreeMap<String, Tree>();
+    fields.forEach(
+        (key, inner) -> {
+          if (key.startsWith("f:") && inner instanceof Tree tree) {
+            object.put(key.substring(2), owned(tree));
+          }
+        });
+    return Tree.from(object);
+  }
+
+  /** Returns whether a path is one of some others, or lies inside one. */
+  static boolean isWithin(String path, Set<String> others) {
+    for (int end = path.length(); end > 0; end = path.lastIndexOf('.', end - 1)) {
+      if (others.contains(path.substring(0, end))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether any of some paths lies inside an object. */
+  static boolean hasInner(String path, Collection<String> others) {
+    return others.stream().anyMatch(other -> other.startsWith(path + "."));
+  }
+
+  private static SortedMap<String, Object> values(Tree object) {
+    Tree metadata =
+        object
+            .withAnnotation(PrivateValues.LAST_APPLIED, null)
+            .tree("metadata")
+            .mapValues(
+                (key, value) ->
+                    key.matches("labels|annotations|finalizers|ownerReferences")
+                            && !value.equals(Tree.EMPTY)
+                        ? value
+                        : null);
+    Tree content =
+        object
+            .put("apiVersion", null)
+            .put("kind", null)
+            .put("status", null)
+            .put("metadata", metadata);
+    var values = new TreeMap<String, Object>();
+    add("", (Tree) withoutNulls(content), values);
+    values.remove("metadata");
+    return values;
+  }
+
+  private static void add(String prefix, Tree tree, SortedMap<String, Object> values) {
+    tree.forEach(
+        (key, value) -> {
+          String path = prefix + (PLAIN_KEY.matcher(key).matches() ? key : TreeJson.of(key));
+          if (value instanceof Tree inner && !inner.isEmpty()) {
+            add(path + ".", inner, values);
+          } else {
+            values.put(path, value);
+          }
+        });
+  }
+
+  /** To a merge patch and to most schemas, a null means that the field is not set. */
+  private static Object withoutNulls(Object value) {
+    return switch (value) {
+      case Tree tree ->
+          tree.mapValues((key, inner) -> inner == Tree.Null.NULL ? null : withoutNulls(inner));
+      case List<?> items -> items.stream().map(CustomFields::withoutNulls).toList();
+      default -> value;
+    };
+  }
+}

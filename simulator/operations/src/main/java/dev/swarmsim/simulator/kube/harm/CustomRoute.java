@@ -1,0 +1,57 @@
+package dev.swarmsim.simulator.kube.harm;
+
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
+import dev.swarmsim.simulator.kube.imported.ServiceReference;
+import dev.swarmsim.simulator.kube.rehearsal.KubeState;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A custom resource that names services, such as the route of a proxy.
+ *
+ * @param kind with its group
+ * @param written whether the services are those of a manifest, and so may never have existed
+ */
+public record CustomRoute(
+    String kind, String name, List<ServiceReference> services, boolean written) {
+
+  Harm.Subject subject() {
+    return new Harm.Subject(kind.split("\\.", 2)[0].toLowerCase(Locale.ROOT), name);
+  }
+
+  /** Only the Gateway API says what becomes of the requests for a missing service or port. */
+  private boolean isSpecified() {
+    return kind.endsWith("Route.gateway.networking.k8s.io");
+  }
+
+  /** Returns why one of its references is broken, unless it was before or may mean no service. */
+  Optional<Harm.Reason> broken(ServiceReference reference, KubeState before, KubeState after) {
+    Optional<Tree> old = before.objects().find(ApiKind.SERVICE, reference.key());
+    Optional<Tree> now =
+        after.objects().find(ApiKind.SERVICE, reference.key()).filter(one -> !one.isDeleting());
+    if (now.filter(one -> one.has("spec.externalName") || reference.fits(one)).isPresent()) {
+      return Optional.empty();
+    }
+    // A new route may come before its service, as a new service may before its workload.
+    if (old.filter(reference::fits).isEmpty() && !(written && now.isPresent())) {
+      return Optional.empty();
+    }
+    String service = "the service " + reference.key();
+    Tree port = reference.port();
+    Harm.Reason reason =
+        now.isEmpty()
+            ? Harm.Reason.of(HarmCause.NO_SERVICE, service + " does not exist")
+            : Harm.Reason.of(
+                service
+                    + " has no port "
+                    + port.text("name", Long.toString(port.number("number"))));
+    return Optional.of(
+        reason.dependingOn(
+            Optional.of("what the %s %s does with %s".formatted(subject().kind(), name, service))
+                .filter(any -> !isSpecified())));
+  }
+}

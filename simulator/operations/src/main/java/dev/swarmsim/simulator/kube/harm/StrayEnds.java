@@ -1,0 +1,144 @@
+package dev.swarmsim.simulator.kube.harm;
+
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Selector;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.harm.Harm;
+import dev.swarmsim.simulator.harm.HarmCause;
+import dev.swarmsim.simulator.kube.rehearsal.KubeState;
+import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the endpoints of one service that a change has added, and that will not respond as the
+ * others do.
+ *
+ * <p>Programs do not run, and pods need not declare their ports. So an endpoint counts as working
+ * unless it differs from those that the service had or has.
+ */
+final class StrayEnds {
+  private final KubeState before;
+
+  /** Empty if the service is new. */
+  private final Tree oldService;
+
+  private final List<ServiceEnd> old;
+  private final Set<String> oldTargets;
+  private final Set<KubeWorkload> oldWorkloads;
+
+  /**
+   * @param old the endpoints of all ports of the service before the change
+   */
+  StrayEnds(KubeState before, Tree oldService, List<ServiceEnd> old) {
+    this.before = before;
+    this.oldService = oldService;
+    this.old = samples(old);
+    this.oldTargets = this.old.stream().map(ServiceEnd::target).collect(Collectors.toSet());
+    this.oldWorkloads = this.old.stream().map(ServiceEnd::workload).collect(Collectors.toSet());
+  }
+
+  /** Returns one of each group of endpoints that are judged alike, however many pods there are. */
+  static List<ServiceEnd> samples(List<ServiceEnd> ends) {
+    var seen = new HashSet<List<Object>>();
+    return ends.stream()
+        .filter(end -> seen.add(List.of(end.workload(), end.target(), end.declared())))
+        .toList();
+  }
+
+  /**
+   * Returns why requests to an endpoint fail.
+   *
+   * @param all the {@link #samples} of all ports of the service now
+   */
+  Optional<Harm.Reason> of(ServiceEnd end, List<ServiceEnd> all) {
+    if (isNewcomer(end.workload())) {
+      Optional<Harm.Reason> foreign =
+          all.stream()
+              .filter(other -> other.target().equals(end.target()))
+              .filter(other -> !other.workload().equals(end.workload()))
+              .flatMap(other -> beside(end, other).stream())
+              .findFirst();
+      if (foreign.isPresent()) {
+        return foreign;
+      }
+    }
+    if (end.isDeclared() || end.declared().isEmpty()) {
+      return Optional.empty();
+    } else if (oldTargets.contains(end.target())) {
+      return withdrawn(end);
+    }
+    // A port that is added beside the old ones takes nothing away.
+    return all.stream().map(ServiceEnd::target).toList().containsAll(oldTargets)
+        ? Optional.empty()
+        : Optional.of(
+            Harm.Reason.of(
+                "it now leads to the port %s, which its pods do not declare"
+                    .formatted(end.target())));
+  }
+
+  /** A job, or a workload without a ready pod, may have been selected and had no endpoint. */
+  private boolean isNewcomer(KubeWorkload workload) {
+    Tree object = before.object(workload);
+    Tree template =
+        object.has("spec.jobTemplate")
+            ? object.tree("spec.jobTemplate.spec.template")
+            : object.has("spec.template") ? object.tree("spec.template") : object;
+    boolean wasSelected =
+        !object.isEmpty()
+            && oldService.has("spec.selector")
+            && Selector.ofLabels(oldService.tree("spec.selector")).matches(template.labels());
+    return !wasSelected && !oldWorkloads.contains(workload);
+  }
+
+  /** Judges the endpoint of a newly selected workload by that of another one on the same port. */
+  private Optional<Harm.Reason> beside(ServiceEnd end, ServiceEnd other) {
+    String pods = "it also selects the pods of " + end.workload().label();
+    if (other.isDeclared() && !end.isDeclared()) {
+      Harm.Reason reason =
+          Harm.Reason.of(
+              HarmCause.ENDPOINTS, pods + ", which do not declare the port " + end.target());
+      return Optional.of(end.declared().isEmpty() ? doubtful(reason, end) : reason);
+    }
+    // With the same image, it is a canary or another variant of the same program.
+    return oldWorkloads.contains(other.workload())
+            && Collections.disjoint(programs(end), programs(other))
+        ? Optional.of(
+            doubtful(Harm.Reason.of(HarmCause.ENDPOINTS, pods + ", which run another image"), end))
+        : Optional.empty();
+  }
+
+  /** A manifest that stops declaring a port may only have corrected what it says. */
+  private Optional<Harm.Reason> withdrawn(ServiceEnd end) {
+    if (old.stream().noneMatch(one -> one.target().equals(end.target()) && one.isDeclared())
+        || old.stream()
+            .anyMatch(
+                one ->
+                    one.workload().equals(end.workload())
+                        && one.target().equals(end.target())
+                        && !one.isDeclared())) {
+      return Optional.empty();
+    }
+    String text =
+        "it leads to the port %s, which the pods of %s do not declare as the earlier ones did"
+            .formatted(end.target(), end.workload().label());
+    return Optional.of(doubtful(Harm.Reason.of(text), end));
+  }
+
+  private static Harm.Reason doubtful(Harm.Reason reason, ServiceEnd end) {
+    return reason.dependingOn(
+        Optional.of(
+            "what %s serves on the port %s".formatted(end.workload().label(), end.target())));
+  }
+
+  /** Returns the last part of the name of each image that may serve the port, without its tag. */
+  private static Set<String> programs(ServiceEnd end) {
+    return Pods.lastingContainers(end.pod())
+        .map(container -> container.text("image").replaceAll("^[^@]*/|[:@][^/]*$", ""))
+        .collect(Collectors.toSet());
+  }
+}
