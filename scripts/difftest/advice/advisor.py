@@ -35,10 +35,15 @@ def swarmsim(*words: str) -> tuple[int, str]:
     return done.returncode, done.stdout if done.returncode in SAYS else done.stderr
 
 
+def kind(harm: Json) -> str:
+    """A service with a namespace is one of Kubernetes, and so a route."""
+    return "route-gap" if (harm["kind"], harm["subjectKind"]) == ("gap", "service") and "/" in harm["subject"] else str(harm["kind"])
+
+
 def claims(report: Json) -> list[Json]:
     """Returns the harms that a report names. One is `certain` if every run had it."""
     runs = report.get("runCount", 1)
-    found = [{"kind": one["kind"], "subject": f"{one['subjectKind']} {one['subject']}", "text": one["text"],
+    found = [{"kind": kind(one), "subject": f"{one['subjectKind']} {one['subject']}", "text": one["text"],
               "dependsOn": one["dependsOn"], "certain": (one.get("inRuns") or runs) >= runs}
              for part in (report, *report.get("operations", []), *report.get("failures", [])) for one in part.get("harms", [])]
     if report.get("error"):

@@ -20,6 +20,7 @@ EQUIVALENT: dict[str, tuple[tuple[str, ...], tuple[str, ...]]] = {
     "replacement": (("replacement", "progress", "replicas"), ()),
     "route": (("route", "replicas"), ()),
     "gap": (("gap", "replicas"), ()),
+    "route-gap": (("route-gap",), ()),
     "quorum-gap": (("quorum-gap", "quorum"), ()),
     "data": (("data-deleted",), ()),
     "data-lost": (LOST, ()),
@@ -31,8 +32,9 @@ SHORT = ("replicas", "growth")
 
 
 def counted(action: Json, harms: list[Json]) -> list[Json]:
-    """By the manual, only safe fails for a gap, and no command for data that is deleted on request."""
-    return [one for one in harms if one["kind"] != "data-discarded" and (not one["kind"].endswith("gap") or command(action) == "safe")]
+    """By the manual, only safe fails for a gap, only plan names that of a route, and none fails for data that is deleted on request."""
+    return [one for one in harms if one["kind"] != "data-discarded"
+            and (not one["kind"].endswith("gap") or command(action) == ("plan" if one["kind"] == "route-gap" else "safe"))]
 
 
 def concerns(claim: Json, real: Json) -> bool:
@@ -97,12 +99,14 @@ class Scored:
     def missed(self) -> list[Json]:
         if self.answer["says"] == "undecided" and self.decided == self.claims:  # Its doubt is about the whole outcome.
             return []
-        return self.harms if self.answer["says"] == "safe" else self.unnamed(self.claims)
+        if self.answer["says"] == "safe":  # A plan does not fail for the gap of a route, but must name it.
+            return [real for real in self.harms if real["kind"] != "route-gap" or not any(names(claim, real) for claim in self.claims)]
+        return self.unnamed(self.claims)
 
     @property
     def unconfirmed(self) -> list[Json]:
-        return [claim for claim in self.decided
-                if self.answer["says"] == "harm" and not any(justifies(real, claim) for real in self.observed)]
+        return [claim for claim in self.decided if (self.answer["says"] == "harm" or claim["kind"] == "route-gap")
+                and not any(justifies(real, claim) for real in self.observed)]
 
     @property
     def refuted(self) -> list[Json]:

@@ -1,4 +1,5 @@
 """Keeps a case inside its lab, whether it was drawn, read from a file, or has a fix that swarmsim printed."""
+import json
 import re
 import shlex
 from dataclasses import dataclass
@@ -15,6 +16,9 @@ SHORT = {"pdb": "PodDisruptionBudget", "pvc": "PersistentVolumeClaim", "hpa": "H
 VERBS = ("patch", "delete", "scale", "label", "taint", "rollout", "set", "drain", "cordon", "uncordon")
 WITH_VALUE = ("-n", "-p", "-c", "--type", "--replicas", "--requests", "--limits", "--grace-period", "--to-revision", "--containers")
 SWITCHES = ("--ignore-daemonsets", "--delete-emptydir-data", "--force", "--overwrite")
+# The only step that names a file. The action has that file, whose objects are checked like those of the setup.
+MANIFESTS = "change.json"
+APPLY = "kubectl apply -f " + MANIFESTS
 
 
 @dataclass(frozen=True)
@@ -30,6 +34,8 @@ def parse(step: str) -> Step:
     """Rejects every flag and verb that is not listed above, since others name servers, files or plug-ins."""
     if re.fullmatch(r"crash w\d", step):
         return Step("crash", "Node", "", (step[-2:],))
+    if step == APPLY:
+        return Step("apply", "", "", (MANIFESTS,))
     plain, flags, words = [], {}, iter(shlex.split(step))
     for word in words:
         flag, equals, value = word.partition("=")
@@ -53,7 +59,13 @@ def parse(step: str) -> Step:
 def require_contained(case: Json) -> None:
     if case["workers"] not in range(1, 10):
         raise Rejected("a case has 1 to 9 workers")
-    for one in case["setup"] + case["action"]["steps"]:
+    files = case["action"].get("files", {})
+    if set(files) != ({MANIFESTS} if APPLY in case["action"]["steps"] else set()) or APPLY in case["setup"]:
+        raise Rejected(f"only the action may be \"{APPLY}\", and only then has it a file, {MANIFESTS}")
+    applied = json.loads(files[MANIFESTS]) if files else {"kind": "List", "items": []}
+    if applied["kind"] != "List" or not all(isinstance(one, dict) and "items" not in one for one in applied["items"]):
+        raise Rejected(f"{MANIFESTS} is one List of objects")
+    for one in case["setup"] + case["action"]["steps"] + applied["items"]:
         if isinstance(one, str):
             parse(one)
         elif one["kind"] not in OBJECTS:

@@ -5,9 +5,11 @@ from collections.abc import Iterator
 from ...advice.family import COMMAND, harm
 from ..tables import Json
 from .guard import parse
-from .provided import KUBELET, WRONG_PORT, subject
+from .provided import KUBELET, SOME_WRONG, WRONG_PORT, subject
 
 FOREIGN_FINALIZER = "it waits for a finalizer whose controller the lab lacks"
+# The scripted kubelet starts a pod in 1 s and the simulated one in about 3 s, so an answer may name a shorter gap or not.
+CLEAR_GAP_SECONDS = 4
 # Fields that a real kubelet or program would act on.
 OF_THE_KUBELET = r'Probe|[/"](image|command|env|envFrom|volumeMounts|securityContext|configMap|containerPort)\b|containers/\d/ports'
 
@@ -74,7 +76,14 @@ class Comparison:
             dead = self.after["routes"].get(name, {"dead": ["it is gone"]})["dead"]
             if len(dead) > len(old["dead"]):
                 yield harm("route", name, dead[0],
-                           set(old["workloads"]) <= scripted or dead[0] == WRONG_PORT and concerns_kubelet(self.action))
+                           set(old["workloads"]) <= scripted or dead[0] in (WRONG_PORT, SOME_WRONG) and concerns_kubelet(self.action))
+
+    def route_gaps(self) -> Iterator[Json]:
+        """The gap of a workload stands for those of its services, unless these last longer, which is not measured."""
+        for name, seconds in self.run.get("route-gaps", {}).items():
+            explained = set(self.before["routes"][name]["workloads"]) & set(self.run["interrupted"])
+            yield harm("route-gap", name, f"requests failed for {seconds} s") \
+                | ({"optional": True} if explained or seconds < CLEAR_GAP_SECONDS else {})
 
     def data(self) -> Iterator[Json]:
         for name, old in self.before["data"].items():
@@ -98,11 +107,11 @@ class Comparison:
             yield harm("progress", "kubectl", why, why == FOREIGN_FINALIZER or bool(lasting) and all(lasting))
 
     def evident(self) -> list[Json]:
-        return [*self.workloads(), *self.routes(), *self.data(), *self.directories(), *self.command()]
+        return [*self.workloads(), *self.routes(), *self.route_gaps(), *self.data(), *self.directories(), *self.command()]
 
     def suspects(self) -> dict[str, str]:
         """Returns what failed only when pods were replaced. The action is to blame if that works without it."""
-        harmed = {one["subject"] for one in self.evident() if one["kind"] not in ("gap", "data-lost", "data-shared")}
+        harmed = {one["subject"] for one in self.evident() if one["kind"] not in ("gap", "route-gap", "data-lost", "data-shared")}
         return {name: why for name, why in self.run["replacements"].items() if why and name not in harmed and not self.asked_to_go(name)}
 
     def harms(self, control: dict[str, str]) -> list[Json]:

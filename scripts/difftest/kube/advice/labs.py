@@ -18,7 +18,7 @@ from ..tables import Json
 from .mirror import Mirror
 
 PROGRAMS = ("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl", "openssl")
-# What docs/reference/cluster-file.md tells a user to save.
+# What docs/reference/cluster-file.md tells a user to save, without roles and custom resources, which no case has.
 SAVED = """pods nodes replicasets.v1.apps controllerrevisions.v1.apps jobs.v1.batch replicationcontrollers deployments.v1.apps
     daemonsets.v1.apps statefulsets.v1.apps cronjobs.v1.batch horizontalpodautoscalers.v2.autoscaling poddisruptionbudgets.v1.policy
     services ingresses.v1.networking.k8s.io ingressclasses.v1.networking.k8s.io networkpolicies.v1.networking.k8s.io configmaps
@@ -78,7 +78,7 @@ class Lab:
         """Runs a step in the background. Its errors are in `errors`."""
         with open(self.directory / "kubectl.log", "wb") as log, subprocess.Popen(
                 shlex.split(step), env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=log,
-                start_new_session=True) as process:
+                cwd=self.directory, start_new_session=True) as process:
             try:
                 yield process
             finally:

@@ -9,7 +9,7 @@ from ...engine import Failure
 from ..cluster import KINDS, Cluster
 from ..tables import Json
 from .clusters import WORKLOADS
-from .provided import Objects, serving, shared
+from .provided import Objects, routes, serving, shared
 
 WATCHED = (*WORKLOADS, "Node", "Namespace", "Service", "EndpointSlice", "Ingress", "PersistentVolumeClaim", "PersistentVolume",
            "VolumeAttachment", "ResourceQuota", "HorizontalPodAutoscaler")
@@ -29,6 +29,8 @@ class Mirror:
         self.changed = time.monotonic()
         self.uninterrupted: set[str] = set()  # A workload leaves this set when it has no ready pod.
         self.shared: set[str] = set()  # A database joins this set when two of its pods run on one directory.
+        self.failing_since: dict[str, float | None] = {}  # The services that are timed; None while requests to one succeed.
+        self.route_gaps: dict[str, float] = {}  # For how many seconds requests to each have failed, in gaps that have ended.
         self.broken = ""
         versions = {}
         for kind in WATCHED:
@@ -43,6 +45,22 @@ class Mirror:
             raise Failure(self.broken)
         with self.lock:
             return {kind: list(found.values()) for kind, found in self.by_uid.items()}
+
+    def time_routes(self) -> None:
+        """Starts timing the gaps of the services that work now."""
+        with self.lock:
+            self.failing_since = {name: None for name, route in routes(self.objects()).items()
+                                  if name.startswith("Service ") and not route["dead"]}
+            self.route_gaps = {}
+
+    def sample_routes(self) -> None:
+        found, now = routes(self.objects()), time.monotonic()
+        for name, since in self.failing_since.items():
+            if name not in found or found[name]["dead"]:
+                self.failing_since[name] = since or now
+            elif since:
+                self.route_gaps[name] = round(self.route_gaps.get(name, 0) + now - since, 1)
+                self.failing_since[name] = None
 
     def watch(self, kind: str, version: str) -> None:
         connection = http.client.HTTPSConnection(self.api.url.netloc, context=self.api.tls)
@@ -74,3 +92,5 @@ class Mirror:
                 self.uninterrupted &= serving(self.objects())
             if kind == "Pod":
                 self.shared |= shared(self.objects())
+            if kind in ("Pod", "Service", "EndpointSlice") and self.failing_since:
+                self.sample_routes()

@@ -11,6 +11,7 @@ from .databases import DIRECTORIES
 Objects = dict[str, list[Json]]
 KUBELET = "the scripted kubelet does not start it"
 WRONG_PORT = "its endpoints have a port that their pods do not declare"
+SOME_WRONG = "some of its endpoints have a port that their pods do not declare"
 
 
 def subject(kind: str, namespace: str, name: str) -> str:
@@ -153,17 +154,23 @@ def endpoints(objects: Objects, service: Json) -> list[tuple[Json, str]]:
             for port in one.get("ports") or [] for end in one.get("endpoints") or [] if end["conditions"].get("ready")]
 
 
+def declares(pod: Json, port: Json) -> bool:
+    return any((declared["containerPort"], declared["protocol"]) == (port["port"], port["protocol"])
+               for container in pod["spec"]["containers"] for declared in container.get("ports", []))
+
+
 def route(objects: Objects, ports: list[tuple[Json, Json] | None]) -> Json:
-    """Returns the workloads that respond on these ports of services, and why the other ports are dead."""
+    """Returns the workloads that respond on these ports of services, and why some or all requests to a port fail."""
     up = {pod["metadata"]["uid"]: (name, pod) for name, family in families(objects).items() for pod in pods(family) if ready(pod)}
     workloads, dead = set(), ["its service or port does not exist"] * ports.count(None)
     for service, port in filter(None, ports):
         ends = [(real, *up[uid]) for real, uid in endpoints(objects, service) if uid in up and real.get("name", "") == port.get("name", "")]
-        reached = {name for real, name, pod in ends for container in pod["spec"]["containers"] for declared in container.get("ports", [])
-                   if (declared["containerPort"], declared["protocol"]) == (real["port"], real["protocol"])}
-        workloads |= reached
+        reached = [name for real, name, pod in ends if declares(pod, real)]
+        workloads |= set(reached)
         if not reached:
             dead.append(WRONG_PORT if ends else "it has no ready endpoint")
+        elif len(reached) < len(ends):
+            dead.append(SOME_WRONG)
     return {"workloads": sorted(workloads), "dead": dead}
 
 

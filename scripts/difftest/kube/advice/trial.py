@@ -3,7 +3,7 @@ from collections import Counter
 from typing import Any
 
 from ...advice.advisor import Advisor
-from ...advice.family import Family, pause
+from ...advice.family import Family, pause, write_files
 from ...advice.score import Scored, counted
 from ...compare import diff
 from ...draw import Draw
@@ -16,6 +16,7 @@ from .databases import Database
 from .guard import OBJECTS, parse, require_contained
 from .harm import FOREIGN_FINALIZER, Comparison
 from .labs import Lab
+from .sites import Site
 
 # Runs of the action, each from the same saved state. A false alarm gets most, since one run with harm would justify it.
 RUNS = {"missed harm": 2, "false alarm": 4}
@@ -28,6 +29,8 @@ def of_seed(family: Family, seed: int) -> Json:
     cluster = RandomCluster(f"cluster {seed}")
     data = Draw(f"database {seed}")
     database = Database(cluster) if data.chance(0.3) else None
+    routes = Draw(f"site {seed}")
+    site = Site(cluster, routes) if not database and routes.chance(0.25) else None
     setup: list[Any] = list(cluster.objects)
     with labs.fresh(cluster.workers) as lab:
         build(lab, setup)
@@ -37,14 +40,16 @@ def of_seed(family: Family, seed: int) -> Json:
             setup += earlier
         for left in reversed(range(1 if seed % 2 else DRAWS)):
             advisor = Advisor(lab.directory, lab.save())
-            if database and data.chance(0.6):
+            if site:
+                action = site.change(routes)
+            elif database and data.chance(0.6):
                 action = {"kind": "change"} | kubectl(*database.change(data))
             else:
                 action = Actions(lab.api, setup, advisor.fixes).draw(f"action {seed} {left}", list(KINDS))
             database = None  # Its changes fit only the objects as they were drawn.
             trial = Trial(lab, {"workers": cluster.workers, "setup": setup, "action": action})
             # After a control run, the lab no longer shows the action.
-            if trial.run() or trial.control or not left:
+            if trial.run() or trial.control or site or not left:
                 break
             setup += action["steps"]
             rest.wait(lab)
@@ -111,6 +116,7 @@ class Trial:
         self.action = case["action"] | {"steps": [resolved(lab.api, step) for step in case["action"]["steps"]]}
         self.before = provided.read(lab.mirror.objects())
         self.runs: list[Json] = []
+        write_files(lab.directory, self.action.get("files", {}))
         self.control: dict[str, str] = {}
 
     def run(self) -> list[Json]:
@@ -119,10 +125,11 @@ class Trial:
         serving = provided.serving(mirror.objects())
         mirror.uninterrupted = set(serving)
         mirror.shared = set()
+        mirror.time_routes()
         shared = provided.shared(mirror.objects())
         run = {"before": self.before, "unended": perform(self.lab, self.action["steps"]), "after": provided.read(mirror.objects()),
                "interrupted": sorted(serving - mirror.uninterrupted), "shared": sorted(mirror.shared - shared),
-               "replacements": self.replacements()}
+               "route-gaps": dict(mirror.route_gaps), "replacements": self.replacements()}
         comparison = Comparison(self.action, run)
         if untried := comparison.suspects().keys() - self.control.keys():
             self.go_back()

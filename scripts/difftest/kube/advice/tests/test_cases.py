@@ -1,9 +1,12 @@
 """Which cases are drawn, and which are let into a lab."""
+import json
 import unittest
 
+from ....draw import Draw
 from ...steps import Rejected
 from ..clusters import RandomCluster
-from ..guard import OBJECTS, Step, parse, require_contained
+from ..guard import APPLY, MANIFESTS, OBJECTS, Step, parse, require_contained
+from ..sites import Site
 
 
 def admit(*setup: object) -> None:
@@ -30,6 +33,15 @@ class CasesTest(unittest.TestCase):
                      "echo delete pod web", "crash cp1"):
             with self.subTest(step), self.assertRaises(Rejected):
                 admit(step)
+
+    def test_applied_manifests_pass_the_same_guard(self, seeds: range = range(20)) -> None:
+        for seed in seeds:
+            cluster, draw = RandomCluster(str(seed)), Draw(str(seed))
+            require_contained({"workers": 3, "setup": cluster.objects, "action": Site(cluster, draw).change(draw)})
+        hook = json.dumps({"kind": "List", "items": [{"kind": "ValidatingWebhookConfiguration"}]})
+        for files in ({}, {MANIFESTS: hook}, {MANIFESTS: hook, "kubeconfig": ""}):
+            with self.subTest(files), self.assertRaises(Rejected):
+                require_contained({"workers": 3, "setup": [], "action": {"steps": [APPLY], "files": files}})
 
     def test_an_object_cannot_make_the_control_plane_call_a_server_or_delete_files(self) -> None:
         for one in ({"kind": "ValidatingWebhookConfiguration"}, {"kind": "PersistentVolume", "spec": {"hostPath": {"path": "/data"}}}):

@@ -52,6 +52,14 @@ class HarmTest(unittest.TestCase):
     def test_trouble_from_before_the_action_is_no_harm(self) -> None:
         self.assertEqual([], harms(shop(ready=1, port=81), before=shop(ready=1, port=81)))
 
+    def test_one_endpoint_on_a_port_that_its_pod_lacks_breaks_a_route(self) -> None:
+        after = shop()
+        after["Pod"][0]["spec"]["containers"][0]["ports"][0]["containerPort"] = 3000
+        self.assertEqual(["route Service shop/web", "route Ingress shop/web"], harms(after))
+
+    def test_requests_that_fail_for_a_while_are_a_gap_of_the_route(self) -> None:
+        self.assertEqual(["route-gap Service shop/web"], harms(shop(), CHANGE, None, "", **{"route-gaps": {"Service shop/web": 7.0}}))
+
     def test_scaling_down_is_no_harm_even_if_the_service_is_left_without_pods(self) -> None:
         self.assertEqual([], harms(shop(desired=1, ready=1)))
         self.assertEqual([], harms(shop(desired=0, ready=0)))
