@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -62,6 +63,10 @@ public final class KubeApiObserver implements ApiObserver {
       Pattern.compile(
           "(deployment|pv|volume|volume\\.beta)\\.kubernetes\\.io/.*|deprecated\\.daemonset\\..*|kubectl\\.kubernetes\\.io/last-applied-configuration");
   private static final Pattern TOKEN_VOLUME = Pattern.compile("kube-api-access-\\w{5}");
+
+  /** The namespace with its slash, and the release. */
+  private static final Pattern HELM_SECRET =
+      Pattern.compile("secret/(.*)sh\\.helm\\.release\\.v1\\.(.+)\\.v\\d+");
 
   /** What counts of the status that the cluster writes. The rest is history. */
   private static final Set<String> RESULTS =
@@ -114,6 +119,22 @@ public final class KubeApiObserver implements ApiObserver {
     } catch (ApiError noResource) {
       return Optional.empty();
     }
+  }
+
+  @Override
+  public ObjectName comparedAs(ObjectName written) {
+    Matcher release = HELM_SECRET.matcher(written.toString());
+    return release.matches()
+        ? new ObjectName("helm-release", release.group(1) + release.group(2))
+        : written;
+  }
+
+  @Override
+  public Optional<String> instanceOf(ApiCall write, HttpRequest request) {
+    ResourcePath path = ResourcePath.of(request.path(), new Discovery(cache));
+    return path.kind()
+        .flatMap(kind -> cache.find(kind, path.namespace(), path.name()))
+        .map(Tree::uid);
   }
 
   static ObjectName name(String kind, String namespace, String name) {

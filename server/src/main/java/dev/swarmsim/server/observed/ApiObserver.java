@@ -18,6 +18,17 @@ public interface ApiObserver {
    */
   List<ObservedObject> objects();
 
+  /** Returns the name under which {@link #objects} shows what is written to an object. */
+  default ObjectName comparedAs(ObjectName written) {
+    return written;
+  }
+
+  /**
+   * Returns the id of the instance that a write addresses; empty if there is none. An object that
+   * is created again has another, and so has a container that starts again.
+   */
+  Optional<String> instanceOf(ApiCall write, HttpRequest request);
+
   /**
    * Returns whether the orchestrator has unfinished work, such as a container that is not ready.
    */

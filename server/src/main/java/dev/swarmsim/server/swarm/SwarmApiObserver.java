@@ -142,6 +142,15 @@ public final class SwarmApiObserver implements ApiObserver {
     }
   }
 
+  /** Knows only containers: for any other kind, the write that creates it again is a change. */
+  @Override
+  public Optional<String> instanceOf(ApiCall write, HttpRequest request) {
+    return standalone()
+        .filter(container -> write.object().equals(new ObjectName("container", container.name())))
+        .map(container -> container.id() + " " + container.startedAtNanos())
+        .findFirst();
+  }
+
   private StoreView store() {
     return ServedStore.of(stage).orElseGet(Store::new);
   }

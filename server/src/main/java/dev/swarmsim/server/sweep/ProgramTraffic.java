@@ -187,7 +187,10 @@ final class ProgramTraffic {
     EffectLog effects = cluster.observer().effects();
     boolean isFirst = !requests.hasWritten(call.object());
     Optional<Runnable> onChange =
-        requests.addWrite(new Rest.Request(call, cluster.dialect().canConflict(request)), request);
+        requests.addWrite(
+            new Rest.Request(call, cluster.dialect().canConflict(request)),
+            request,
+            cluster.observer().instanceOf(call, request));
     if (onChange.isEmpty()) {
       return cluster.send(stage, request);
     }
@@ -230,7 +233,8 @@ final class ProgramTraffic {
   }
 
   /** Returns all that is compared of an object: its fields, and the counts of its effects. */
-  private List<Object> stateOf(ObjectName name) {
+  private List<Object> stateOf(ObjectName written) {
+    ObjectName name = cluster.observer().comparedAs(written);
     List<ObservedObject> objects =
         cluster.observer().objects().stream().filter(one -> one.name().equals(name)).toList();
     Map<ObjectEffect, ObjectEffect.Count> effects = effects();
@@ -330,6 +334,7 @@ final class ProgramTraffic {
         objects,
         effects(),
         requests.requests(ended),
+        requests.writes(),
         watched.isEmpty() ? requests.polls() : watched,
         accepted.get());
   }

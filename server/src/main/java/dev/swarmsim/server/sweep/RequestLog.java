@@ -26,6 +26,7 @@ final class RequestLog {
 
   private final Set<Content> readContents = new HashSet<>();
   private final Map<ObjectName, Set<Content>> writtenContents = new HashMap<>();
+  private final Map<ObjectName, String> writtenInstances = new HashMap<>();
   private final List<Rest.Request> writes = new ArrayList<>();
   private final List<Rest.Request> reads = new ArrayList<>();
   private final Set<Rest.Request> watches = new LinkedHashSet<>();
@@ -43,16 +44,22 @@ final class RequestLog {
   /**
    * Records a write, unless it is a repetition.
    *
+   * @param instance the id of what it addresses. No write to a new instance is a repetition or a
+   *     heartbeat, such as the second deletion of a stateful set's pod
    * @return for a new write, what to call if it changes its object. The earlier writes to that
    *     object are then new again
    */
-  Optional<Runnable> addWrite(Rest.Request write, HttpRequest http) {
+  Optional<Runnable> addWrite(Rest.Request write, HttpRequest http, Optional<String> instance) {
     if (writes.size() == MAX_REQUESTS) {
       return Optional.empty();
     }
     ApiCall call = write.call();
     var content = new Content(call, Objects.hash(http.body(), http.query()));
     Set<Content> contents = writtenContents.computeIfAbsent(call.object(), any -> new HashSet<>());
+    if (instance.isPresent() && isReplaced(call.object(), instance.get())) {
+      contents.clear();
+      usefulWrites.put(call, writes.size() + 1);
+    }
     if (!contents.add(content) && !createsUnnamed(call)) {
       return Optional.empty();
     }
@@ -63,6 +70,12 @@ final class RequestLog {
           usefulWrites.merge(call, count, Math::max);
           contents.retainAll(Set.of(content));
         });
+  }
+
+  /** Records the instance of an object, and returns whether the last write had another. */
+  private boolean isReplaced(ObjectName object, String instance) {
+    String last = writtenInstances.put(object, instance);
+    return last != null && !last.equals(instance);
   }
 
   /** Equal requests for an object without a name each create another one. */
@@ -116,6 +129,11 @@ final class RequestLog {
     requests.addAll(watches);
     requests.addAll(reads);
     return requests;
+  }
+
+  /** Returns all recorded writes, also the heartbeats that {@link #requests} leaves out. */
+  List<Rest.Request> writes() {
+    return List.copyOf(writes);
   }
 
   /** Returns the reads that were repeated although nothing has changed. */

@@ -13,6 +13,7 @@ import java.util.Set;
  * @param phaseNanos the time of the scenario's steps with which the phase began
  * @param effects what has happened to objects in it
  * @param requests its writes and reads, and the watches that delivered events in it
+ * @param sent its different writes, with the heartbeats that {@code requests} leaves out
  * @param routine how the program waits for work: its open watches, or else the reads that it
  *     repeats
  * @param writes the number of its accepted writes, including those that are not tried
@@ -22,9 +23,10 @@ record Rest(
     List<ObservedObject> objects,
     Map<ObjectEffect, ObjectEffect.Count> effects,
     List<Request> requests,
+    List<Request> sent,
     Set<ApiCall> routine,
     int writes) {
-  static final Rest EMPTY = new Rest(0, List.of(), Map.of(), List.of(), Set.of(), 0);
+  static final Rest EMPTY = new Rest(0, List.of(), Map.of(), List.of(), List.of(), Set.of(), 0);
 
   /**
    * A request that can get a fault.

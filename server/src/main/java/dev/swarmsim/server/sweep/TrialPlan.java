@@ -41,10 +41,18 @@ final class TrialPlan {
   }
 
   private void addRequests(int phase) {
-    List<Set<Occurrence>> runs = baseline.rests(phase).stream().map(this::occurrences).toList();
+    var candidates = new LinkedHashSet<Occurrence>();
+    var runs = new ArrayList<Set<Occurrence>>();
+    for (Rest rest : baseline.rests(phase)) {
+      Set<Occurrence> all = occurrences(rest.requests());
+      candidates.addAll(all);
+      // A write that is only a heartbeat in this run may change its object in another.
+      all.addAll(occurrences(rest.sent()));
+      runs.add(all);
+    }
     // Before any other write, the state is the same as after the previous one.
     boolean first = phase > 0;
-    for (Occurrence one : runs.stream().flatMap(Set::stream).distinct().toList()) {
+    for (Occurrence one : candidates) {
       ApiCall call = one.request.call();
       if (!runs.stream().allMatch(run -> run.contains(one))) {
         occasional.add(call + (one.number > 1 ? " #" + one.number : ""));
@@ -94,10 +102,10 @@ final class TrialPlan {
     }
   }
 
-  private Set<Occurrence> occurrences(Rest rest) {
+  private Set<Occurrence> occurrences(List<Rest.Request> requests) {
     var counts = new HashMap<ApiCall, Integer>();
     var all = new LinkedHashSet<Occurrence>();
-    for (Rest.Request request : rest.requests()) {
+    for (Rest.Request request : requests) {
       ApiCall call = baseline.names().of(request.call());
       all.add(
           new Occurrence(

@@ -19,7 +19,7 @@ class BaselineTest {
   }
 
   private static Rest rest(ObservedObject... objects) {
-    return new Rest(0, List.of(objects), Map.of(), List.of(), Set.of(), 0);
+    return new Rest(0, List.of(objects), Map.of(), List.of(), List.of(), Set.of(), 0);
   }
 
   private static Baseline learn(Function<String, List<Rest>> run) {

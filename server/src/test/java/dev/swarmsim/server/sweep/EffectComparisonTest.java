@@ -25,7 +25,7 @@ class EffectComparisonTest {
     history.accept(log);
     List<ObservedObject> kept =
         Stream.of(WEB, DISK).map(name -> ObservedObject.of(name, Map.of(), Map.of())).toList();
-    return new Rest(0, kept, log.counts(), List.of(), Set.of(), 0);
+    return new Rest(0, kept, log.counts(), List.of(), List.of(), Set.of(), 0);
   }
 
   private static Rest restarts(String... ids) {

@@ -16,7 +16,13 @@ class TrialPlanTest {
 
   private static Rest rest(int second, Rest.Request... requests) {
     return new Rest(
-        TimeUnit.SECONDS.toNanos(second), List.of(), Map.of(), List.of(requests), Set.of(), 1);
+        TimeUnit.SECONDS.toNanos(second),
+        List.of(),
+        Map.of(),
+        List.of(requests),
+        List.of(),
+        Set.of(),
+        1);
   }
 
   private static Rest.Request list(boolean anyVersion) {
@@ -49,6 +55,18 @@ class TrialPlanTest {
             + " break-watch events, lag-watch events, fail-read list pods]",
         plan.trials().toString());
     assertEquals(List.of("create volume/db #2"), plan.occasional());
+  }
+
+  @Test
+  void writeOfAllRunsIsTriedIfItChangesSomethingInOne() {
+    var idle =
+        new Rest(0, List.of(), Map.of(), List.of(WRITE), List.of(WRITE, WRITE, WRITE), Set.of(), 3);
+    var baseline = new Baseline(List.of(List.of(idle), List.of(rest(0, WRITE, WRITE))));
+
+    var plan = new TrialPlan(baseline, false, Supervisor.Mode.CONTROLLER);
+
+    assertEquals(2, plan.writes());
+    assertEquals(List.of(), plan.occasional());
   }
 
   @Test
