@@ -80,14 +80,17 @@ final class CopyOptions {
     files.addRoots(
         paths.relative.stream().flatMap(path -> files.neighbourWith(path).stream()).toList());
     files.requireSpace(out, jobs);
-    roots.addAll(paths.absolute);
-    roots.addAll(paths.relative);
+    var used = new ArrayList<>(paths.absolute);
+    used.addAll(paths.relative);
+    if (inPlace) {
+      used.add(directory);
+    }
     // The report names a commit in a repository beside the project.
     FileSnapshot.list(root.resolve("..").normalize())
         .forEach(beside -> roots.add(beside.resolve(".git/refs/heads")));
     Path spelled = directory.resolve(environment.getOrDefault("PWD", ""));
     return new WorkingDirectory(
-        real.apply(spelled).equals(directory) ? spelled : directory, files, roots);
+        real.apply(spelled).equals(directory) ? spelled : directory, files, used, roots);
   }
 
   private static Path projectOf(Path directory) {

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -47,6 +49,7 @@ final class WorkingDirectory implements AutoCloseable {
 
   private final Path directory;
   private final ProjectFiles files;
+  private final List<Path> used;
   private final FileSnapshot snapshot = new FileSnapshot();
   private final Set<Path> missed = new ConcurrentSkipListSet<>();
   private final AtomicInteger runs = new AtomicInteger();
@@ -66,12 +69,15 @@ final class WorkingDirectory implements AutoCloseable {
   /**
    * @param spelled the absolute path as the user's shell spells it, possibly through links
    * @param files empty with {@code --in-place}
+   * @param used the paths that the program is known to use, apart from the shared ones
    * @param watched further paths whose changes the report names
    */
-  WorkingDirectory(Path spelled, ProjectFiles files, List<Path> watched) {
+  WorkingDirectory(Path spelled, ProjectFiles files, List<Path> used, List<Path> watched) {
     this.directory = FileSnapshot.realPath(spelled);
     this.files = files;
+    this.used = used;
     snapshot.add(watched);
+    snapshot.add(used);
     readRoots();
     for (Path above = spelled; above != null; above = above.getParent()) {
       if (files.roots.stream().anyMatch(FileSnapshot.realPath(above)::startsWith)) {
@@ -189,18 +195,38 @@ final class WorkingDirectory implements AutoCloseable {
       notes.add(
           "If your program needs other files beside the project, give a --project that has them");
     }
-    SortedSet<Path> changed = snapshot.changed();
-    changed.remove(FileSnapshot.realPath(Path.of("/dev/stdout")));
-    changed.remove(FileSnapshot.realPath(Path.of("/dev/stderr")));
-    if (!changed.isEmpty()) {
-      notes.add(
-          "Your own files changed during the sweep, which can hide or cause a failure: "
-              + list(changed));
-    }
+    addChanges(notes);
     if (snapshot.versions.size() == FileSnapshot.MAX_ENTRIES) {
       notes.add("Some shared files were not searched for changes, or for links into the project");
     }
     return notes;
+  }
+
+  /** Names the changed files. The file system does not record which process has changed one. */
+  private void addChanges(List<String> notes) {
+    SortedSet<Path> changed = snapshot.changed();
+    changed.remove(FileSnapshot.realPath(Path.of("/dev/stdout")));
+    changed.remove(FileSnapshot.realPath(Path.of("/dev/stderr")));
+    var reached = new HashSet<>(files.shared);
+    used.forEach(path -> Collections.addAll(reached, path, FileSnapshot.realPath(path)));
+    Map<Boolean, List<Path>> byUse =
+        changed.stream().collect(Collectors.partitioningBy(path -> isIn(path, reached)));
+    if (!byUse.get(true).isEmpty()) {
+      notes.add(
+          "Files that the trials share or your command names changed during the sweep, which can"
+              + " hide or cause a failure: "
+              + list(byUse.get(true)));
+    }
+    if (!byUse.get(false).isEmpty()) {
+      notes.add(
+          "Changed during the sweep, possibly by another process, which matters only if your"
+              + " program reads or writes them: "
+              + list(byUse.get(false)));
+    }
+  }
+
+  private static boolean isIn(Path path, Set<Path> roots) {
+    return path != null && (roots.contains(path) || isIn(path.getParent(), roots));
   }
 
   static String list(Collection<Path> paths) {

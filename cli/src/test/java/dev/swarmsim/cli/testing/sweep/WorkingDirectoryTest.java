@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.testing.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -360,7 +361,30 @@ class WorkingDirectoryTest {
     asUser("git clone -q remote.git ops");
     open("shop");
     trial("cd $HOME/ops; " + COMMIT);
-    assertNote("failure: " + home + "/ops/.git/refs/heads/main");
+    assertNote("reads or writes them: " + home + "/ops/.git/refs/heads/main");
+  }
+
+  @Test
+  void changeThatTheProgramMayNeverSeeIsNoWarning() throws Exception {
+    asUser("mkdir -p work/app");
+    open("work/app");
+    asUser("touch work/editor.log");
+
+    trial("true");
+
+    assertNote("only if your program reads or writes them: " + home + "/work/editor.log");
+    assertFalse(notes.toString().contains("failure"), notes.toString());
+  }
+
+  @Test
+  void editOfTheSweptScriptIsAWarning() throws Exception {
+    command = List.of("sh", "src/a");
+    open("shop");
+    asUser("echo true >shop/src/a");
+
+    trial("true");
+
+    assertNote("failure: " + home + "/shop/src/a");
   }
 
   @Test
