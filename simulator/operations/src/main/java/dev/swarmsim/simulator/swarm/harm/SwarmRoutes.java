@@ -54,6 +54,7 @@ final class SwarmRoutes {
     routes.before.published().values().forEach(routes::comparePublished);
     for (ServiceView view : routes.after.services().values()) {
       routes.compareProxied(view);
+      routes.compareHosts(view);
       routes.after.calls(view).forEach(routes::compareCall);
       routes.compareNeighbours(view);
     }
@@ -140,6 +141,16 @@ final class SwarmRoutes {
           first,
           "it leaves a network",
           "the networks of the proxy for " + server.name() + ", which is not a known service");
+    }
+  }
+
+  private void compareHosts(ServiceView server) {
+    Set<String> labels = ProxyHosts.incomplete(server);
+    earlier(server).map(ProxyHosts::incomplete).ifPresent(labels::removeAll);
+    for (String label : labels) {
+      report(
+          new ServiceLink(label, server, 0, List.of(), Optional.empty()),
+          Harm.Reason.of("a host in its label " + label + " is empty or incomplete"));
     }
   }
 

@@ -45,6 +45,17 @@ class SwarmRoutesTest {
           --label-rm traefik.docker.network web | route web?
           --label-add traefik.http.services.w.loadbalancer.server.port=81 web | route web
           --label-add traefik.enable=false --network-rm front web | ''
+          --label-add traefik.http.routers.w.rule=Host(`shop.org`) web | ''
+          --label-add traefik.http.routers.w.rule=Host(`shop.org.`) web | ''
+          --label-add traefik.http.routers.w.rule=Host(``) web | route web
+          --label-add traefik.http.routers.w.rule=Host(`shop.org`,`www.`) web | route web
+          --label-add traefik.tcp.routers.w.rule=HostSNI(`.shop.org`) web | route web
+          --label-add traefik.frontend.rule=Host:;Path:/a web | route web
+          --label-add traefik.enable=false --label-add traefik.http.routers.w.rule=Host(``) web | ''
+          --label-add caddy= --label-add caddy.reverse_proxy=web web | route web
+          --label-add caddy=https://www. --label-add caddy.reverse_proxy=web web | route web
+          --label-add caddy=:80 --label-add caddy.reverse_proxy=web web | ''
+          --label-add caddy= --label-add caddy.email=me@shop.org web | ''
           --network-rm back web | route db
           --network-rm back --env-rm DB web | ''
           --network-rm back --network-add front db | route db
