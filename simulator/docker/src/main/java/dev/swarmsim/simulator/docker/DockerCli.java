@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.scheduler.model.NetworkSpec;
+import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.simulator.archive.ArchiveException;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.CommandStreams;
@@ -14,6 +15,9 @@ import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
 import dev.swarmsim.simulator.engine.RegistryLogin;
+import dev.swarmsim.simulator.stack.ComposeException;
+import dev.swarmsim.simulator.stack.StackConverter;
+import dev.swarmsim.simulator.stack.UnsetVariable;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -148,17 +152,42 @@ public final class DockerCli {
    * or one that is rejected.
    */
   public static List<NetworkSpec> stackNetworks(List<String> args, Workspace files) {
+    return stack(args, files, UnsetVariable.Handler.NONE)
+        .map(StackConverter::networks)
+        .orElse(List.of());
+  }
+
+  /**
+   * Returns the services that the files of a {@code stack deploy} define; empty for another
+   * command, or if the files are rejected.
+   *
+   * @param unset receives each use of a variable that is not set, also before a rejection
+   */
+  public static Optional<List<ServiceSpec>> stackServices(
+      List<String> args, Workspace files, UnsetVariable.Handler unset) {
+    Optional<StackConverter> stack = stack(args, files, unset);
+    try {
+      return stack.isEmpty() ? Optional.empty() : Optional.of(stack.get().services());
+    } catch (ComposeException rejected) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<StackConverter> stack(
+      List<String> args, Workspace files, UnsetVariable.Handler unset) {
     var line = Invocation.of(args);
     try {
       Commands.Parsed parsed = Commands.parse(line.words());
-      List<NetworkSpec> networks =
+      Optional<StackConverter> converter =
           parsed.command() instanceof StackDefinition stack
-              ? stack.networks(files, new UserEnvironment(line.variables()), line.stdin())
-              : List.of();
+              ? Optional.of(
+                  stack.converter(
+                      files, new UserEnvironment(line.variables()), line.stdin(), unset))
+              : Optional.empty();
       parsed.release();
-      return networks;
-    } catch (DockerException rejected) {
-      return List.of();
+      return converter;
+    } catch (DockerException | UncheckedIOException rejected) {
+      return Optional.empty();
     }
   }
 

@@ -23,6 +23,7 @@ public final class ComposeLoader {
   private final Function<String, Optional<String>> files;
   private final Function<String, Optional<String>> environment;
   private final Consumer<String> log;
+  private final UnsetVariable.Handler unset;
 
   /**
    * Creates a loader.
@@ -35,6 +36,16 @@ public final class ComposeLoader {
       Function<String, Optional<String>> files,
       Function<String, Optional<String>> environment,
       Consumer<String> log) {
+    this(files, environment, log, UnsetVariable.Handler.NONE);
+  }
+
+  /** Creates a loader that passes each use of a variable that is not set to a handler. */
+  public ComposeLoader(
+      Function<String, Optional<String>> files,
+      Function<String, Optional<String>> environment,
+      Consumer<String> log,
+      UnsetVariable.Handler unset) {
+    this.unset = unset;
     this.files = files;
     this.environment = environment;
     this.log = log;
@@ -75,7 +86,7 @@ public final class ComposeLoader {
     for (Mapping file : read) {
       checkSameVersion(read.getFirst(), file);
       Properties.refuseForbidden(file);
-      Mapping filled = interpolate ? new Interpolation(environment).apply(file) : file;
+      Mapping filled = interpolate ? new Interpolation(environment, unset).apply(file) : file;
       FormatVersion version = FormatVersion.of(file);
       UnusableScalars.rejectNonFinite(filled);
       SchemaCheck.check(filled, version);
@@ -107,11 +118,6 @@ public final class ComposeLoader {
 
   private Mapping normalize(Mapping file, FormatVersion version, String directory)
       throws ComposeException {
-    var services =
-        new Canonical(
-            new ServiceEnvironment(files, directory, environment),
-            new VolumeForms(Paths.resolve(Paths.HOME, directory), Paths.HOME),
-            log);
     var definitions = new Definitions(version, directory, log);
     Mapping top = file.with("version", Scalar.string(FormatVersion.declared(file), file.place()));
     for (String name : SECTIONS) {
@@ -121,13 +127,24 @@ public final class ComposeLoader {
         entries.put(
             key,
             name.equals("services")
-                ? ZeroValues.drop(
-                    services.service(section.mapping(key)), KeyPath.ROOT.child(name).child(key))
+                ? service(key, section.mapping(key), directory)
                 : definitions.normalize(name, key, section.mapping(key)));
       }
       top = top.with(name, new Mapping(entries, section.place()));
     }
     return top;
+  }
+
+  private ComposeValue service(String key, Mapping service, String directory)
+      throws ComposeException {
+    Function<String, Optional<String>> ofBare =
+        name -> unset.valueFor(new UnsetVariable(name, Optional.of(key), false));
+    var canonical =
+        new Canonical(
+            new ServiceEnvironment(files, directory, environment, ofBare),
+            new VolumeForms(Paths.resolve(Paths.HOME, directory), Paths.HOME),
+            log);
+    return ZeroValues.drop(canonical.service(service), KeyPath.ROOT.child("services").child(key));
   }
 
   private static void checkSameVersion(Mapping first, Mapping file) throws ComposeException {

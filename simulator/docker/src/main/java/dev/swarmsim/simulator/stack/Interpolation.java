@@ -31,12 +31,14 @@ final class Interpolation {
   private static final List<String> OPERATORS = List.of(":-", "-", ":?", "?");
 
   private final Function<String, Optional<String>> environment;
+  private final UnsetVariable.Handler unset;
 
   /** The result of one expression; the error is empty on success. */
   private record Expansion(String text, String error) {}
 
-  Interpolation(Function<String, Optional<String>> environment) {
+  Interpolation(Function<String, Optional<String>> environment, UnsetVariable.Handler unset) {
     this.environment = environment;
+    this.unset = unset;
   }
 
   /** Substitutes the variables in all values of a file. */
@@ -79,6 +81,10 @@ final class Interpolation {
             expression == null ? new Expansion("", scalar.text()) : expand(expression);
         text = expansion.text();
         error = expansion.error();
+        if (expression != null && isUnset(expression)) {
+          var use = new UnsetVariable(expression, path.service(), mayBeText(scalar.text(), dollar));
+          text = unset.valueFor(use).orElse("");
+        }
       }
       dollar.appendReplacement(result, Matcher.quoteReplacement(text));
     }
@@ -89,6 +95,19 @@ final class Interpolation {
               .formatted(path, Json.compact(error)));
     }
     return dollar.appendTail(result).toString();
+  }
+
+  private boolean isUnset(String expression) {
+    return OPERATORS.stream().noneMatch(expression::contains)
+        && environment.apply(expression).isEmpty();
+  }
+
+  /** Returns whether a variable has no braces, and a small letter or a word before its dollar. */
+  private static boolean mayBeText(String text, Matcher dollar) {
+    String name = dollar.group(2);
+    boolean inWord =
+        dollar.start() > 0 && Character.isLetterOrDigit(text.charAt(dollar.start() - 1));
+    return name != null && (inWord || name.chars().anyMatch(Character::isLowerCase));
   }
 
   private Expansion expand(String expression) {

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.stack;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Keys from the top of a compose file to a value, such as {@code services.web.ports.[].target}. */
@@ -25,6 +26,13 @@ record KeyPath(List<String> keys) {
   /** Returns the last key; empty at the root. */
   String last() {
     return keys.isEmpty() ? "" : keys.getLast();
+  }
+
+  /** Returns the key of the service in which the path lies. */
+  Optional<String> service() {
+    return keys.size() > 1 && keys.getFirst().equals("services")
+        ? Optional.of(keys.get(1))
+        : Optional.empty();
   }
 
   /** Returns whether the path matches a dotted pattern, in which {@code *} is any one key. */

@@ -15,11 +15,13 @@ import java.util.function.Function;
  *
  * @param directory the directory that file names are relative to
  * @param variables the user's environment, which fills in missing and empty values
+ * @param unset is asked for an entry without a value whose variable is not set
  */
 record ServiceEnvironment(
     Function<String, Optional<String>> files,
     String directory,
-    Function<String, Optional<String>> variables) {
+    Function<String, Optional<String>> variables,
+    Function<String, Optional<String>> unset) {
   /** Returns the variables of a normalized service; one without any value is null. */
   Mapping resolve(Mapping service) throws ComposeException {
     Map<String, ComposeValue> all = new LinkedHashMap<>();
@@ -32,12 +34,15 @@ record ServiceEnvironment(
   }
 
   private ComposeValue fill(String name, ComposeValue value) {
-    return ComposeValue.text(value).isEmpty()
-        ? variables
-            .apply(name)
-            .<ComposeValue>map(text -> Scalar.string(text, value.place()))
-            .orElse(value)
-        : value;
+    if (!ComposeValue.text(value).isEmpty()) {
+      return value;
+    }
+    Optional<String> found = ComposeValue.isNull(value) ? valueOfBare(name) : variables.apply(name);
+    return found.isPresent() ? Scalar.string(found.get(), value.place()) : value;
+  }
+
+  private Optional<String> valueOfBare(String name) {
+    return variables.apply(name).or(() -> unset.apply(name));
   }
 
   private List<String> read(ComposeValue file) throws ComposeException {
@@ -51,7 +56,7 @@ record ServiceEnvironment(
                     new ComposeException(
                         file.place(), "open " + absolute + ": no such file or directory"));
     try {
-      return EnvFile.parse(absolute, text, variables);
+      return EnvFile.parse(absolute, text, this::valueOfBare);
     } catch (IllegalArgumentException invalid) {
       throw new ComposeException(file.place(), invalid.getMessage());
     }

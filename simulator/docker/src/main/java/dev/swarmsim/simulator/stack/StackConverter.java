@@ -184,6 +184,24 @@ public final class StackConverter {
   }
 
   /**
+   * Returns the services without a swarm: the name of a secret or config stands for its id.
+   *
+   * @throws ComposeException if one names what is nowhere defined, or a value is invalid
+   */
+  public List<ServiceSpec> services() throws ComposeException {
+    return services(namesAsIds("secrets"), namesAsIds("configs"));
+  }
+
+  private Map<String, String> namesAsIds(String section) {
+    var ids = new TreeMap<String, String>();
+    for (var entry : compose.section(section).entrySet()) {
+      String name = namespace.nameOf(entry.getKey(), entry.getValue());
+      ids.put(name, name);
+    }
+    return ids;
+  }
+
+  /**
    * Returns the services to create or update.
    *
    * @param secretIds ids of the swarm's secrets by name

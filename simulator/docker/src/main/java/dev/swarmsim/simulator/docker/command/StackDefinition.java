@@ -1,15 +1,20 @@
 package dev.swarmsim.simulator.docker.command;
 
-import dev.swarmsim.scheduler.model.NetworkSpec;
-import java.util.List;
+import dev.swarmsim.simulator.stack.StackConverter;
+import dev.swarmsim.simulator.stack.UnsetVariable;
 import java.util.Optional;
 
 /** A command that deploys stack files. */
 public interface StackDefinition {
   /**
-   * Returns the networks that the files define, whether or not they exist.
+   * Reads the files, without a swarm.
    *
+   * @param unset receives the services by their names in the swarm
    * @throws DockerException if the files are rejected
    */
-  List<NetworkSpec> networks(UserFiles files, UserEnvironment environment, Optional<String> stdin);
+  StackConverter converter(
+      UserFiles files,
+      UserEnvironment environment,
+      Optional<String> stdin,
+      UnsetVariable.Handler unset);
 }

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.stack.Compose;
 import dev.swarmsim.simulator.stack.ComposeException;
 import dev.swarmsim.simulator.stack.ComposeLoader;
+import dev.swarmsim.simulator.stack.UnsetVariable;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,7 @@ final class ComposeOptions {
         context.environment(),
         context.stdin(),
         warning -> log(context, warning),
+        UnsetVariable.Handler.NONE,
         interpolate);
   }
 
@@ -51,10 +53,11 @@ final class ComposeOptions {
       UserEnvironment environment,
       Optional<String> stdin,
       Consumer<String> log,
+      UnsetVariable.Handler unset,
       boolean interpolate) {
     try {
       return new ComposeLoader(
-              path -> path.equals("-") ? stdin : user.read(path), environment::lookup, log)
+              path -> path.equals("-") ? stdin : user.read(path), environment::lookup, log, unset)
           .load(files, interpolate);
     } catch (ComposeException rejected) {
       throw DockerException.refusal(rejected.getMessage());

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.stack;
 
-import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -15,6 +14,7 @@ import dev.swarmsim.simulator.stack.ComposeException;
 import dev.swarmsim.simulator.stack.ComposeLoader;
 import dev.swarmsim.simulator.stack.Namespace;
 import dev.swarmsim.simulator.stack.StackConverter;
+import dev.swarmsim.simulator.stack.UnsetVariable;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -103,11 +103,19 @@ final class StackDeployCommand extends Subcommand implements StackDefinition {
   }
 
   @Override
-  public List<NetworkSpec> networks(
-      UserFiles files, UserEnvironment environment, Optional<String> stdin) {
-    Compose loaded = compose.load(files, environment, stdin, warning -> {}, true);
-    return new StackConverter(loaded, new Namespace(arguments().getFirst()), files::read)
-        .networks();
+  public StackConverter converter(
+      UserFiles files,
+      UserEnvironment environment,
+      Optional<String> stdin,
+      UnsetVariable.Handler unset) {
+    var namespace = new Namespace(arguments().getFirst());
+    UnsetVariable.Handler scoped =
+        use ->
+            unset.valueFor(
+                new UnsetVariable(
+                    use.name(), use.service().map(namespace::scope), use.mayBePrivate()));
+    Compose loaded = compose.load(files, environment, stdin, warning -> {}, scoped, true);
+    return new StackConverter(loaded, namespace, files::read);
   }
 
   private CompletableFuture<Void> converge(CommandContext context, List<String> ids) {

@@ -7,15 +7,19 @@ import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.plan.ObjectChange;
 import dev.swarmsim.simulator.plan.Plan;
 import dev.swarmsim.simulator.plan.PlanRequest;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.stack.Namespace;
+import dev.swarmsim.simulator.stack.UnsetVariable;
 import dev.swarmsim.simulator.swarm.harm.SwarmObservations;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
@@ -23,6 +27,7 @@ import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +47,8 @@ public final class Planner {
   private static final String STACK_LABEL = "com.docker.stack.namespace";
   private static final Pattern PROGRESS =
       Pattern.compile("(Creating|Updating|Removing) (service|network|secret|config) (\\S+).*");
+  private static final Pattern PORT_HOLDER =
+      Pattern.compile("port '\\d+' is already in use by service '([^']+)'");
   private static final Pattern LOG_PREFIX = Pattern.compile("^time=\"[^\"]*\" level=warning msg=");
 
   /** Docker's errors that quote a value of a stack file or a line of an environment file. */
@@ -105,7 +112,16 @@ public final class Planner {
     ScenarioSpec run = rehearsal.scenario();
     List<Harm> harms =
         new SwarmObservations(before, after, command.words()).harms(List.copyOf(impacts.values()));
+    var unset = new UnsetVariables(command, diff, withValues, end.exitCode() != 0);
     if (end.exitCode() != 0) {
+      List<String> kept = keptByRejected(command);
+      List<String> portHolders =
+          PORT_HOLDER
+              .matcher(end.output())
+              .results()
+              .map(found -> found.group(1))
+              .filter(kept::contains)
+              .toList();
       return new Plan(
           changes,
           List.of(String.join("\n", messages)),
@@ -113,7 +129,14 @@ public final class Planner {
           List.of(),
           harms,
           Harm.doubts(harms),
-          new SwarmPlanWording(before, after, run, List.of(), new TreeMap<>()),
+          new SwarmPlanWording(
+              before,
+              after,
+              run,
+              portHolders.isEmpty() ? List.of() : kept,
+              new TreeMap<>(),
+              unset,
+              portHolders),
           run);
     }
     List<String> orphans = orphans(sent);
@@ -130,7 +153,8 @@ public final class Planner {
         List.copyOf(sent),
         harms,
         Harm.doubts(harms),
-        new SwarmPlanWording(before, after, run, orphans, KeptNetworks.of(before, command)),
+        new SwarmPlanWording(
+            before, after, run, orphans, KeptNetworks.of(before, command), unset, List.of()),
         run);
   }
 
@@ -144,17 +168,32 @@ public final class Planner {
   }
 
   private List<String> orphans(Set<String> sent) {
-    List<Service> services = submitted.services();
-    Optional<String> stack =
-        services.stream()
-            .filter(service -> sent.contains(ObjectKind.SERVICE.name(service)))
-            .findFirst()
-            .map(Planner::stack);
-    return services.stream()
-        .filter(service -> stack.equals(Optional.of(stack(service))))
+    return submitted.services().stream()
+        .filter(service -> sent.contains(ObjectKind.SERVICE.name(service)))
+        .findFirst()
+        .map(service -> orphans(stack(service), sent))
+        .orElse(List.of());
+  }
+
+  private List<String> orphans(String stack, Collection<String> inFile) {
+    return submitted.services().stream()
+        .filter(service -> stack.equals(stack(service)))
         .map(ObjectKind.SERVICE::name)
-        .filter(name -> !sent.contains(name))
+        .filter(name -> !inFile.contains(name))
         .toList();
+  }
+
+  /** Returns the orphans of a stack whose deployment has ended before it sent all services. */
+  private List<String> keptByRejected(PlannedCommand command) {
+    List<ServiceSpec> specs =
+        DockerCli.stackServices(command.line(), command.files(), UnsetVariable.Handler.NONE)
+            .orElse(List.of());
+    if (specs.isEmpty()) {
+      return List.of();
+    }
+    return orphans(
+        Namespace.of(specs.getFirst().getAnnotations()),
+        specs.stream().map(spec -> spec.getAnnotations().getName()).toList());
   }
 
   private static String stack(Service service) {

@@ -37,13 +37,16 @@ import java.util.stream.Stream;
  *
  * @param orphans the services of the stack that its file no longer has, and that stay
  * @param keptNetworks the settings of the stack file that have no effect, by existing network
+ * @param portHolders the orphans whose ports make Docker reject a service of the file
  */
 record SwarmPlanWording(
     SwarmState before,
     SwarmState after,
     ScenarioSpec run,
     List<String> orphans,
-    SortedMap<String, List<String>> keptNetworks)
+    SortedMap<String, List<String>> keptNetworks,
+    UnsetVariables unset,
+    List<String> portHolders)
     implements PlanWording {
   private static final Terms TERMS =
       new Terms(
@@ -193,7 +196,8 @@ record SwarmPlanWording(
     List<String> assumptions = Assumptions.ofUnchanged(this, unchanged);
     json.putAll(
         Map.of("assumptions", assumptions, "keptNetworks", keptNetworks, "notInFile", orphans));
-    var blocks = new ArrayList<Block>();
+    json.put("unsetVariables", unset.json(forecast));
+    var blocks = new ArrayList<>(unset.blocks(forecast));
     addList(blocks, Tone.PLAIN, "Unchanged, no task restarts: ", unchanged);
     assumptions.forEach(text -> blocks.add(new Block.Paragraph(Tone.PLAIN, "assumed: " + text)));
     keptNetworks.forEach(
@@ -242,7 +246,9 @@ record SwarmPlanWording(
   @Override
   public List<String> caveats(Forecast forecast) {
     List<ObjectChange> changes = forecast.changes().stream().map(Forecast::shown).toList();
-    var sentences = new ArrayList<String>();
+    var sentences = new ArrayList<>(unset.caveats(forecast));
+    PlanAdvice.addList(
+        sentences, "--prune would first remove the service that holds the port: ", portHolders);
     PlanAdvice.addList(
         sentences,
         "A change of a volume has no effect: ",
