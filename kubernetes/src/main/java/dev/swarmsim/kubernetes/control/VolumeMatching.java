@@ -134,6 +134,20 @@ public final class VolumeMatching {
     return reserved(claim).map(List::of).orElseGet(() -> free(claim).toList());
   }
 
+  /**
+   * Returns the volume that the binder gives to a claim. One with fewer access modes is preferred
+   * even to a smaller one.
+   *
+   * @param waits whether the claim waits for a pod, and so gets only a reserved volume
+   */
+  public Optional<Tree> best(Tree claim, boolean waits) {
+    Optional<Tree> reserved = reserved(claim).filter(volume -> hasModes(volume, claim));
+    return reserved.isPresent() || waits
+        ? reserved
+        : free(claim)
+            .min(Comparator.comparingInt(volume -> volume.texts("spec.accessModes").size()));
+  }
+
   /** Returns the free volumes that fit a claim, smallest first. */
   public Stream<Tree> free(Tree claim) {
     Selector selector =

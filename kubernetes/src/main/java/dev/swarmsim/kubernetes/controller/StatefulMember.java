@@ -7,7 +7,6 @@ import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -31,12 +30,16 @@ record StatefulMember(Tree set, long number, Tree pod, SyncPlan plan) {
     return set.name() + "-" + number;
   }
 
+  private StatefulClaims own() {
+    return new StatefulClaims(set, number);
+  }
+
   private List<Tree> templates() {
-    return set.trees("spec.volumeClaimTemplates");
+    return own().templates();
   }
 
   private String claimName(Tree template) {
-    return template.name() + "-" + name();
+    return own().name(template);
   }
 
   private Optional<Tree> claim(Tree template) {
@@ -84,15 +87,7 @@ record StatefulMember(Tree set, long number, Tree pod, SyncPlan plan) {
   }
 
   private Tree withVolumes(Tree given) {
-    var volumes = new LinkedHashMap<String, Tree>();
-    for (Tree template : templates()) {
-      volumes.put(
-          template.name(),
-          Tree.of("name", template.name())
-              .with("persistentVolumeClaim.claimName", claimName(template)));
-    }
-    given.trees("spec.volumes").forEach(volume -> volumes.putIfAbsent(volume.text("name"), volume));
-    return given.with("spec.volumes", List.copyOf(volumes.values()));
+    return own().mountedIn(given);
   }
 
   /**
@@ -107,14 +102,7 @@ record StatefulMember(Tree set, long number, Tree pod, SyncPlan plan) {
   }
 
   private void createClaim(Tree template) {
-    Tree claim =
-        ApiKind.CLAIM
-            .typed(template)
-            .without("status")
-            .with("metadata.namespace", set.namespace())
-            .with("metadata.name", claimName(template))
-            .with(
-                "metadata.labels", template.labels().putAll(set.tree("spec.selector.matchLabels")));
+    Tree claim = own().claim(template);
     String where = "Pod %s in StatefulSet %s".formatted(name(), set.name());
     plan.send(ApiRequest.create(ApiKind.CLAIM, withOwner(claim, false)))
         .then(

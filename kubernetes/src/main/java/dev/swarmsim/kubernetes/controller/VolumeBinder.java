@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Binds a claim to a volume, or asks the provisioner of its class for one.
@@ -141,17 +140,7 @@ final class VolumeBinder implements Controller {
   private void search(Tree claim, SyncPlan plan) {
     ObjectCache objects = plan.objects();
     boolean waits = VolumeMatching.waitsForPod(claim, objects);
-    // A volume with fewer access modes is preferred even to a smaller one.
-    Optional<Tree> best =
-        volumes
-            .reserved(claim)
-            .filter(volume -> VolumeMatching.hasModes(volume, claim))
-            .or(
-                () ->
-                    (waits ? Stream.<Tree>empty() : volumes.free(claim))
-                        .min(
-                            Comparator.comparingInt(
-                                volume -> volume.texts("spec.accessModes").size())));
+    Optional<Tree> best = volumes.best(claim, waits);
     Optional<Tree> standard = defaultClass(objects);
     if (best.isPresent()) {
       bind(claim, objects.find(ApiKind.VOLUME, best.get().key()).orElseThrow(), plan);

@@ -1,6 +1,7 @@
 package dev.swarmsim.kubernetes.rules;
 
 import dev.swarmsim.kubernetes.api.ApiError;
+import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.AttachableDisk;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Quantity;
@@ -28,6 +29,17 @@ public final class StorageRules {
   private static final String CHANGED = "status.lastPhaseTransitionTime";
 
   private StorageRules() {}
+
+  /** Returns a new claim as the API server would store it, with its defaults and its class. */
+  public static Tree admitted(Tree claim, ObjectCache objects) {
+    String standard =
+        objects.all(ApiKind.STORAGE_CLASS).stream()
+            .filter(one -> one.annotations().value(DEFAULT_CLASS).equals("true"))
+            .map(Tree::name)
+            .findFirst()
+            .orElse(null);
+    return new OfClaim().defaults(claim).withDefault("spec.storageClassName", standard);
+  }
 
   static void checkClaimSpec(Part spec) {
     spec.at("accessModes").required("at least 1 access mode is required");
@@ -90,16 +102,10 @@ public final class StorageRules {
 
     @Override
     public Tree admit(Tree claim, Context context) {
-      String standard =
-          context.objects().all(ApiKind.STORAGE_CLASS).stream()
-              .filter(one -> one.annotations().value(DEFAULT_CLASS).equals("true"))
-              .map(Tree::name)
-              .findFirst()
-              .orElse(null);
-      return Owners.withoutFinalizer(withBothSources(claim), CLAIM_PROTECTION)
-          .plus(Owners.FINALIZERS, CLAIM_PROTECTION)
-          .withDefault("spec.storageClassName", standard)
-          .with("status.phase", "Pending");
+      Tree guarded =
+          Owners.withoutFinalizer(withBothSources(claim), CLAIM_PROTECTION)
+              .plus(Owners.FINALIZERS, CLAIM_PROTECTION);
+      return admitted(guarded, context.objects()).with("status.phase", "Pending");
     }
 
     @Override

@@ -132,7 +132,7 @@ final class ClaimFilter {
   }
 
   /** Returns another volume for each unbound claim; the empty tree where one must be created. */
-  private Map<Tree, Tree> choices(NodeLoad node) {
+  Map<Tree, Tree> choices(NodeLoad node) {
     var choices = new LinkedHashMap<Tree, Tree>();
     for (Unbound one : unbound) {
       choices.put(

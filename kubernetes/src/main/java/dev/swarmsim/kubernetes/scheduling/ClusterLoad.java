@@ -123,6 +123,11 @@ final class ClusterLoad {
     terms.forEach(action);
   }
 
+  /** Returns the number of pods on each node that use the claim with a key. */
+  Map<NodeLoad, Integer> users(String claimKey) {
+    return claimUsers.getOrDefault(claimKey, Map.of());
+  }
+
   boolean isUsed(Tree claim) {
     return claimUsers.containsKey(claim.key());
   }

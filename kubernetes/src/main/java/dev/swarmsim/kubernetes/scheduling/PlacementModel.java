@@ -27,13 +27,6 @@ public final class PlacementModel {
   private final ObjectCache objects;
 
   /**
-   * How many more pods fit.
-   *
-   * @param limit the most frequent reason against the next one; empty if the count was cut off
-   */
-  public record Vacancy(int pods, String limit) {}
-
-  /**
    * A pod that has no node.
    *
    * @param reasons the scheduler's, the most frequent first
@@ -145,29 +138,6 @@ public final class PlacementModel {
     return placed;
   }
 
-  /** Counts the further pods like this one that fit, up to a maximum. */
-  public Vacancy vacancy(Tree pod, int max) {
-    PodDemand like = PodDemand.of(pod);
-    var added = new ArrayList<String>();
-    List<NodeLoad> nodes = cluster.nodes();
-    var filters = new NodeFilters(like, cluster, objects);
-    for (int next = 0, refused = 0; added.size() < max && refused < nodes.size(); next++) {
-      NodeLoad node = nodes.get(next % nodes.size());
-      if (filters.refusal(node) != null) {
-        refused++;
-        continue;
-      }
-      added.add("further-" + added.size());
-      cluster.add(like.withMetadata("uid", added.getLast()), node);
-      filters = new NodeFilters(like, cluster, objects);
-      refused = 0;
-    }
-    String limit =
-        added.size() == max ? "" : unplaced(like).reasons().stream().findFirst().orElse("no node");
-    added.forEach(cluster::remove);
-    return new Vacancy(added.size(), limit);
-  }
-
   /**
    * Asks a question of the cluster without some nodes, and restores them afterwards.
    *
@@ -219,7 +189,7 @@ public final class PlacementModel {
     return Optional.ofNullable(best);
   }
 
-  private Unplaced unplaced(PodDemand demand) {
+  Unplaced unplaced(PodDemand demand) {
     var filters = new NodeFilters(demand, cluster, objects);
     var counts = new TreeMap<String, Integer>();
     for (NodeLoad node : filters.candidates()) {

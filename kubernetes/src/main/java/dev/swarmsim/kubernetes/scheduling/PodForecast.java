@@ -123,8 +123,12 @@ public final class PodForecast {
     PodDemand demand = cluster.node(Pods.node(pod)).pods.get(pod.uid());
     Optional<NodeLoad> node = cluster.remove(pod.uid());
     if (node.isPresent() && !Owners.controller(pod).text("kind").equals("StatefulSet")) {
-      cluster.add(demand.withMetadata("deletionTimestamp", "1970-01-01T00:00:00Z"), node.get());
+      cluster.add(evicted(demand), node.get());
     }
+  }
+
+  static PodDemand evicted(PodDemand demand) {
+    return demand.withMetadata("deletionTimestamp", "1970-01-01T00:00:00Z");
   }
 
   /** Gives these nodes the taint of a lost node, and takes it from all others. */

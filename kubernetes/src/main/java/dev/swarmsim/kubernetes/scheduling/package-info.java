@@ -7,6 +7,9 @@
  * TopologySpread} and {@link PodAffinity}. If no node is left, {@link FailedAttempts} reports that,
  * and makes room by a {@link Preemption}.
  *
+ * <p>{@link PlacementModel}, {@link PodForecast} and {@link ReplicaCounter} ask the same filters
+ * without a run.
+ *
  * <p>Filters, weights and texts are those of the default profile. Nodes report no images, so there
  * is no score for having the image. Internal: not a supported API.
  */

@@ -15,9 +15,15 @@ import java.util.Optional;
  * What is reserved on each node, and how many more replicas of each workload fit.
  *
  * @param unreserved how many of all {@code total} workloads reserve nothing
+ * @param withoutData the workloads whose counts include nodes on which their volume would be empty
  */
 public record CapacityReport(
-    Words words, List<NodeShare> nodes, List<WorkloadFit> workloads, long unreserved, int total) {
+    Words words,
+    List<NodeShare> nodes,
+    List<WorkloadFit> workloads,
+    long unreserved,
+    int total,
+    List<String> withoutData) {
   /** The count of further replicas if no limit was found. */
   public static final long UNLIMITED = Integer.MAX_VALUE;
 
@@ -107,6 +113,15 @@ public record CapacityReport(
                             words.reserve(),
                             unreserved,
                             total))));
+    if (!withoutData.isEmpty()) {
+      blocks.add(
+          new Block.Paragraph(
+              Tone.WARNING,
+              "These counts include nodes on which a replica starts without the data of its local"
+                  + " volume: "
+                  + Prose.list(withoutData)
+                  + "."));
+    }
     return blocks;
   }
 
@@ -174,6 +189,7 @@ public record CapacityReport(
     return new JsonObject()
         .put("nodes", nodes.stream().map(CapacityReport::json).toList())
         .put("services", workloads.stream().map(CapacityReport::json).toList())
+        .put("withoutData", withoutData)
         .build();
   }
 

@@ -1,12 +1,14 @@
 package dev.swarmsim.simulator.kube.audit;
 
+import dev.swarmsim.kubernetes.controller.StatefulClaims;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.PodHostPort;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.kubernetes.scheduling.PlacementModel;
+import dev.swarmsim.kubernetes.rules.StorageRules;
+import dev.swarmsim.kubernetes.scheduling.ReplicaCounter;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.CapacityReport;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
@@ -16,11 +18,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,72 +37,155 @@ final class KubeCapacity {
       new CapacityReport.Words(
           "workload", "pods", "request", "requested", "requests", MAX_COUNTED + " or more");
 
-  private KubeCapacity() {}
+  private static final String FREE_VOLUMES = "free volumes";
+
+  /** The table's words for the scheduler's reasons, by a part of those. The first match counts. */
+  private static final List<Map.Entry<String, String>> LIMITS =
+      List.of(
+          Map.entry("anti-affinity", "anti-affinity"),
+          Map.entry("topology spread", "topology spread"),
+          Map.entry("free ports", "host ports"),
+          Map.entry(ReplicaCounter.ATTACHED_ELSEWHERE, "ReadWriteOnce volume"),
+          Map.entry("max volume count", "volumes per node"),
+          Map.entry("available persistent volumes", FREE_VOLUMES),
+          Map.entry("Volume", "volume"),
+          Map.entry("volume", "volume"));
+
+  /** The reasons against a node that a pod can never use. */
+  private static final Pattern UNSUITABLE =
+      Pattern.compile("untolerated taint|were unschedulable|Pod's node affinity");
+
+  private final AuditedKube cluster;
+  private final KubeState state;
+  private final ReplicaCounter counter;
+
+  /** A ready pod of each workload that can be scaled. */
+  private final Map<KubeWorkload, Tree> samples = new LinkedHashMap<>();
+
+  private final Map<KubeWorkload, Object> shapes;
+  private final Map<KubeWorkload, CapacityReport.AfterLoss> worst = new HashMap<>();
+
+  private KubeCapacity(AuditedKube cluster, List<KubeWorkload> running) {
+    this.cluster = cluster;
+    this.state = cluster.state();
+    this.counter = new ReplicaCounter(state.objects());
+    running.stream()
+        .filter(one -> state.object(one).has("spec.replicas"))
+        .forEach(one -> samples.put(one, cluster.sample(one)));
+    this.shapes = shapes(state, samples);
+  }
 
   static CapacityReport of(AuditedKube cluster) {
     KubeState state = cluster.state();
-    List<CapacityReport.NodeShare> nodes =
-        cluster.liveNodes().stream().map(node -> share(state, node)).toList();
     List<KubeWorkload> running =
         cluster.lasting().filter(one -> !state.ready(one).isEmpty()).toList();
-    var further = new LinkedHashMap<KubeWorkload, Tree>();
-    running.stream()
-        .filter(one -> state.object(one).has("spec.replicas"))
-        .forEach(one -> further.put(one, next(cluster, one)));
-    Map<KubeWorkload, Object> shapes = shapes(state, further);
-    var worst = new HashMap<KubeWorkload, CapacityReport.AfterLoss>();
-    for (Loss<Tree> loss : failures(cluster)) {
-      cluster
-          .model()
-          .without(
-              loss.nodes(),
-              PodTraits::isReplaced,
-              unplaced -> {
-                var counted = new HashMap<Object, PlacementModel.Vacancy>();
-                Map<KubeWorkload, Long> missing =
-                    unplaced.stream()
-                        .collect(
-                            Collectors.groupingBy(
-                                one -> state.workload(one.pod()), Collectors.counting()));
-                further.forEach(
-                    (workload, pod) ->
-                        worst.merge(
-                            workload,
-                            new CapacityReport.AfterLoss(
-                                loss.name(),
-                                missing.containsKey(workload)
-                                    ? -missing.get(workload)
-                                    : count(
-                                        counted.computeIfAbsent(
-                                            shapes.get(workload),
-                                            any -> cluster.model().vacancy(pod, MAX_COUNTED)))),
-                            (old, now) -> now.more() < old.more() ? now : old));
-                return missing;
-              });
-    }
-    var vacancies = new HashMap<Object, PlacementModel.Vacancy>();
-    var fits = new ArrayList<CapacityReport.WorkloadFit>();
-    further.forEach(
-        (workload, pod) -> {
-          PlacementModel.Vacancy now =
-              vacancies.computeIfAbsent(
-                  shapes.get(workload), any -> cluster.model().vacancy(pod, MAX_COUNTED));
-          fits.add(
-              new CapacityReport.WorkloadFit(
-                  cluster.subject(workload),
-                  state.desired(workload),
-                  count(now),
-                  limit(now.limit()),
-                  Optional.ofNullable(worst.get(workload))));
-        });
     return new CapacityReport(
         WORDS,
-        nodes,
-        fits,
+        cluster.liveNodes().stream().map(node -> share(state, node)).toList(),
+        new KubeCapacity(cluster, running).fits(),
         running.stream()
             .filter(one -> Pods.resources(cluster.sample(one), "requests").isEmpty())
             .count(),
-        running.size());
+        running.size(),
+        List.of());
+  }
+
+  private List<CapacityReport.WorkloadFit> fits() {
+    var affected = new LinkedHashMap<Loss<Tree>, Set<KubeWorkload>>();
+    failures(cluster).forEach(loss -> affected.put(loss, new LinkedHashSet<>(samples.keySet())));
+    for (KubeWorkload workload : samples.keySet()) {
+      ownFailure(workload)
+          .ifPresent(
+              loss -> affected.computeIfAbsent(loss, first -> new LinkedHashSet<>()).add(workload));
+    }
+    affected.forEach(
+        (loss, workloads) ->
+            counter
+                .without(
+                    loss.nodes(),
+                    PodTraits::isReplaced,
+                    missing -> countAfter(loss, workloads, missing))
+                .forEach(this::keepIfWorse));
+    var counted = new HashMap<Object, ReplicaCounter.Vacancy>();
+    var fits = new ArrayList<CapacityReport.WorkloadFit>();
+    for (KubeWorkload workload : samples.keySet()) {
+      ReplicaCounter.Vacancy now = vacancy(workload, counted);
+      fits.add(
+          new CapacityReport.WorkloadFit(
+              cluster.subject(workload),
+              state.desired(workload),
+              count(now),
+              limit(workload, now.reasons()),
+              Optional.ofNullable(worst.get(workload))));
+    }
+    return fits;
+  }
+
+  private void keepIfWorse(KubeWorkload workload, CapacityReport.AfterLoss after) {
+    worst.merge(workload, after, (old, now) -> now.more() < old.more() ? now : old);
+  }
+
+  /**
+   * Counts while some nodes are lost.
+   *
+   * @param missing their pods that nothing replaces
+   */
+  private Map<KubeWorkload, CapacityReport.AfterLoss> countAfter(
+      Loss<Tree> loss, Set<KubeWorkload> workloads, List<Tree> missing) {
+    Map<KubeWorkload, Long> lacking =
+        missing.stream().collect(Collectors.groupingBy(state::workload, Collectors.counting()));
+    var counted = new HashMap<Object, ReplicaCounter.Vacancy>();
+    var results = new LinkedHashMap<KubeWorkload, CapacityReport.AfterLoss>();
+    for (KubeWorkload workload : workloads) {
+      long shortfall =
+          Math.max(
+              lacking.getOrDefault(workload, 0L), counter.withoutTheirDisk(samples.get(workload)));
+      long more = shortfall > 0 ? -shortfall : count(vacancy(workload, counted));
+      results.put(workload, new CapacityReport.AfterLoss(loss.name(), more));
+    }
+    return results;
+  }
+
+  /**
+   * @param counted the results so far, by shape
+   */
+  private ReplicaCounter.Vacancy vacancy(
+      KubeWorkload workload, Map<Object, ReplicaCounter.Vacancy> counted) {
+    return counted.computeIfAbsent(
+        shapes.get(workload),
+        first -> counter.vacancy(index -> further(workload, index), MAX_COUNTED));
+  }
+
+  /** Each further pod of a stateful set gets claims of its own. */
+  private ReplicaCounter.Replica further(KubeWorkload workload, int index) {
+    Tree pod = samples.get(workload);
+    if (!workload.is(ApiKind.STATEFUL_SET)) {
+      return new ReplicaCounter.Replica(pod, List.of());
+    }
+    StatefulClaims claims = StatefulClaims.further(state.object(workload), index);
+    return new ReplicaCounter.Replica(
+        claims.mountedIn(pod),
+        claims.all().stream().map(claim -> StorageRules.admitted(claim, state.objects())).toList());
+  }
+
+  /**
+   * Returns the loss of the node with most of a workload's pods, if these may be unable to move.
+   */
+  private Optional<Loss<Tree>> ownFailure(KubeWorkload workload) {
+    Tree pod = samples.get(workload);
+    if (!PodTraits.staysTogether(pod)
+        && Pods.claims(pod).isEmpty()
+        && PodTraits.isReplaced(pod)
+        && cluster.eligible(pod).size() > 1) {
+      return Optional.empty();
+    }
+    Map<String, Long> pods =
+        state.ready(workload).stream()
+            .collect(Collectors.groupingBy(Pods::node, Collectors.counting()));
+    return cluster.places(workload).stream()
+        .map(cluster::lossOf)
+        .filter(cluster::keepsQuorum)
+        .max(Comparator.comparing(loss -> pods.get(loss.nodes().getFirst().name())));
   }
 
   /**
@@ -127,26 +214,40 @@ final class KubeCapacity {
         .toList();
   }
 
-  /** The next pod of a stateful set gets volumes of its own. */
-  private static Tree next(AuditedKube cluster, KubeWorkload workload) {
-    Tree pod = cluster.sample(workload);
-    return workload.is(ApiKind.STATEFUL_SET) ? pod.without("spec.volumes") : pod;
+  private static long count(ReplicaCounter.Vacancy vacancy) {
+    return vacancy.reasons().isEmpty() ? CapacityReport.UNLIMITED : vacancy.pods();
   }
 
-  private static long count(PlacementModel.Vacancy vacancy) {
-    return vacancy.limit().isEmpty() ? CapacityReport.UNLIMITED : vacancy.pods();
+  /** The real cluster may have a class or a volume that the import could not read. */
+  private String limit(KubeWorkload workload, List<String> reasons) {
+    String limit = limit(reasons);
+    boolean unread =
+        !cluster
+            .unknowns()
+            .unread()
+            .in(workload.namespace(), ApiKind.VOLUME, ApiKind.STORAGE_CLASS)
+            .isEmpty();
+    return limit.equals(FREE_VOLUMES) && unread ? "storage that was not read" : limit;
   }
 
-  private static String limit(String reason) {
-    return Stream.of("anti-affinity", "topology spread", "free ports", "Volume", "volume")
-        .filter(reason::contains)
-        .findFirst()
-        .map(word -> word.replace("free", "host").toLowerCase(Locale.ROOT))
-        .orElse(
-            reason
-                .replace("Insufficient ", "")
-                .replace("cpu", "CPU")
-                .replace("Too many pods", "pods per node"));
+  private static String limit(List<String> reasons) {
+    if (reasons.isEmpty()) {
+      return "";
+    }
+    String reason =
+        reasons.stream()
+            .filter(UNSUITABLE.asPredicate().negate())
+            .findFirst()
+            .orElse(reasons.getFirst());
+    for (Map.Entry<String, String> limit : LIMITS) {
+      if (reason.contains(limit.getKey())) {
+        return limit.getValue();
+      }
+    }
+    return reason
+        .replace("Insufficient ", "")
+        .replace("cpu", "CPU")
+        .replace("Too many pods", "pods per node");
   }
 
   private static CapacityReport.NodeShare share(KubeState state, Tree node) {

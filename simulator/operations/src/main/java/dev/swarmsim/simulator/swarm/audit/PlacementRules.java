@@ -60,7 +60,7 @@ final class PlacementRules {
   }
 
   /** Returns whether a new task of a service can start on a node that lacks its local volume. */
-  private static boolean mayLeaveData(AuditedSwarm swarm, Service service) {
+  static boolean mayLeaveData(AuditedSwarm swarm, Service service) {
     return swarm.runs(service)
         && service.getSpec().hasReplicated()
         && !new SwarmData(swarm.state()).localVolumes(service).isEmpty()

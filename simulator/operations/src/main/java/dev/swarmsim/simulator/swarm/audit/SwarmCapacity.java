@@ -51,7 +51,11 @@ final class SwarmCapacity {
         swarm.liveNodes().stream().map(node -> load(state, node)).toList(),
         fits,
         unreserved,
-        state.services().size());
+        state.services().size(),
+        replicated.stream()
+            .filter(service -> PlacementRules.mayLeaveData(swarm, service))
+            .map(ServiceTraits::name)
+            .toList());
   }
 
   private static CapacityReport.NodeShare load(SwarmState state, Node node) {

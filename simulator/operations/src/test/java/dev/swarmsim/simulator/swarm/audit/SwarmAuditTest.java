@@ -11,6 +11,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.audit.AuditReport;
 import dev.swarmsim.simulator.audit.Auditor;
+import dev.swarmsim.simulator.audit.CapacityReport;
 import dev.swarmsim.simulator.audit.ExaminedWeakness;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
@@ -370,6 +371,28 @@ single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The 
 
     assertEquals(2 + audited.headroom().now(service).replicas(), runningAtMost(swarm, service));
     assertEquals(2 + worst.replicas(), runningAtMost(failed, service));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node.hostname==w1, true", "node.role==worker, false"})
+  void onlyAConstraintKeepsReplicasAtTheirLocalVolume(String constraint, boolean pinned) {
+    Rehearsal swarm =
+        swarm(
+            "managers: 1, workers: 2",
+            "+ --replicas-max-per-node 3 --mount src=db,dst=/data --constraint "
+                + constraint
+                + " app");
+    CapacityReport capacity = copy(swarm).capacity().orElseThrow();
+    CapacityReport.WorkloadFit fit = capacity.workloads().getFirst();
+    CapacityReport.AfterLoss after = fit.after().orElseThrow();
+    Service service = swarm.state().services().getFirst();
+    Rehearsal failed = swarm.fresh();
+    failed.crash(List.of(after.loss()));
+    failed.settle();
+
+    assertEquals(1 + fit.more(), runningAtMost(swarm, service));
+    assertEquals(1 + after.more(), runningAtMost(failed, service));
+    assertEquals(pinned ? List.of() : List.of("s"), capacity.withoutData());
   }
 
   private static long runningAtMost(Rehearsal swarm, Service service) {
