@@ -41,10 +41,11 @@ final class PlanJson {
             .put("unjudged", forecast.unjudged())
             .put("unchanged", forecast.unchanged())
 
-            // These three are for PlanWording.remarks to fill in.
+            // These four are for PlanWording.remarks to fill in.
             .put("assumptions", List.of())
             .put("keptNetworks", Map.of())
-            .put("notInFile", List.of());
+            .put("notInFile", List.of())
+            .put("unsetVariables", List.of());
     if (forecast.runs().total() > 1) {
       json.put(
           "runs",
