@@ -48,6 +48,8 @@ class Comparison:
     def asked_to_go(self, name: str) -> bool:
         if name in self.deleted or "Namespace " + re.split("[ /]", name)[1] in self.deleted:
             return True
+        if self.before["workloads"].get(name, {}).get("deleting"):  # An earlier step has asked, and a finalizer holds it up.
+            return True
         if name.startswith("DaemonSet "):  # It goes with its nodes.
             nodes = self.before["workloads"][name]["nodes"]
             return bool(nodes) and not set(nodes) & set(self.after["nodes"])

@@ -141,7 +141,7 @@ def workload(objects: Objects, family: list[Json]) -> Json:
     complete = len(nodes) >= desired and bool(manual or updated >= desired and not old_remain and not surge_waits)
     # Only these kinds roll out a changed template.
     template = spec["template"] if kind in ("Deployment", "StatefulSet", "DaemonSet") else None
-    return {"desired": desired, "ready": len(nodes), "nodes": nodes, "complete": complete,
+    return {"desired": desired, "ready": len(nodes), "nodes": nodes, "complete": complete, "deleting": deleting(family[0]),
             "storage": {pod["metadata"]["name"]: storage(objects, pod) for pod in pods(family) if ready(pod)},
             "template": zlib.crc32(json.dumps(template, sort_keys=True).encode()), "why": "" if complete else why_short(objects, family)}
 

@@ -60,6 +60,11 @@ class HarmTest(unittest.TestCase):
     def test_requests_that_fail_for_a_while_are_a_gap_of_the_route(self) -> None:
         self.assertEqual(["route-gap Service shop/web"], harms(shop(), CHANGE, None, "", **{"route-gaps": {"Service shop/web": 7.0}}))
 
+    def test_a_workload_that_was_being_deleted_cannot_be_harmed(self) -> None:
+        before = shop()
+        before["Deployment"][0]["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
+        self.assertEqual([], harms(shop(ready=1), before=before))
+
     def test_scaling_down_is_no_harm_even_if_the_service_is_left_without_pods(self) -> None:
         self.assertEqual([], harms(shop(desired=1, ready=1)))
         self.assertEqual([], harms(shop(desired=0, ready=0)))
