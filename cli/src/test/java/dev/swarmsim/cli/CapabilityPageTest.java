@@ -31,7 +31,8 @@ final class CapabilityPageTest {
           Map.entry(Capability.PUBLISHED_PORTS, "`serve --publish`"),
           Map.entry(Capability.KUBERNETES_API, "your own kubectl, helm and controllers"),
           Map.entry(Capability.LOAD_BALANCERS, "`serve --no-cloud`"),
-          Map.entry(Capability.SEVERAL_PROCESSES, "`process` in `kill` and `pause`"),
+          Map.entry(
+              Capability.SEVERAL_PROCESSES, "`process` in `kill`, `pause`, `restart` and `resume`"),
           Map.entry(Capability.SIMULATED_CLIENTS, "`workload`, `history`"),
           Map.entry(Capability.CUSTOM_CHECKS, "`checkedBy` in Java"),
           Map.entry(Capability.SPARE_NODES, "`spare`, `serve --nodes`"),
