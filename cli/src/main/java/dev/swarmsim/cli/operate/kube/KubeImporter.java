@@ -40,6 +40,12 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
   /** Each kubectl spends most of its time on its start and on the login. */
   static final int PARALLEL_REQUESTS = 4;
 
+  /**
+   * The numerous kinds that no manifest describes, and whose managed fields would only cost time.
+   */
+  private static final List<ApiKind> GENERATED =
+      List.of(ApiKind.POD, ApiKind.NODE, ApiKind.REPLICA_SET, ApiKind.CONTROLLER_REVISION);
+
   private static final int PROGRESS_STEP = 20_000;
   private static final String FORBIDDEN = "forbidden";
   private static final String ROLE = "the least role for an import: " + ImportedKinds.roleCommand();
@@ -154,12 +160,16 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
     var collector = new ClusterCollector(key);
     try (var kubectl = new Kubectl(flags, request.context(), request.timeoutNanos())) {
       // It runs alone, so that a login happens once.
-      collector.add("kubectl version", kubectl.version().await().requireOutput());
+      List<Tree> version = kubectl.version().await().requireOutput();
+      collector.add("kubectl version", version);
+      kubectl.setVersion(version);
       var running = new ArrayDeque<Kubectl.Call<List<Tree>>>();
       Iterator<ApiKind> next = ImportedKinds.ALL.iterator();
       for (ApiKind kind : ImportedKinds.ALL) {
         while (running.size() < PARALLEL_REQUESTS && next.hasNext()) {
-          running.add(kubectl.get(ImportedKinds.resource(next.next()), progress));
+          ApiKind later = next.next();
+          running.add(
+              kubectl.get(ImportedKinds.resource(later), !GENERATED.contains(later), progress));
         }
         Kubectl.Ended<List<Tree>> ended = running.remove().await();
         if (ImportedKinds.REQUIRED.contains(kind)

@@ -104,6 +104,7 @@ final class Kubectl implements AutoCloseable {
   private final CliContext context;
   private final long timeoutNanos;
   private final List<Process> started = new ArrayList<>();
+  private boolean hidesManagedFields = true;
 
   Kubectl(List<String> flags, CliContext context, long timeoutNanos) {
     this.flags = flags;
@@ -116,11 +117,24 @@ final class Kubectl implements AutoCloseable {
         List.of("version"), List.of("--output=json"), output -> documents(output, () -> {}));
   }
 
-  Call<List<Tree>> get(String resource, Runnable eachItem) {
+  /** Notes the output of {@link #version}. Before 1.21, kubectl always prints managed fields. */
+  void setVersion(List<Tree> printed) {
+    hidesManagedFields =
+        printed.stream()
+            .noneMatch(one -> one.text("clientVersion.gitVersion").matches("v1\\.(1?\\d|20)\\..*"));
+  }
+
+  private List<String> listFlags(boolean managedFields) {
+    var all = new ArrayList<>(List.of("--all-namespaces", "--output=json"));
+    if (managedFields && hidesManagedFields) {
+      all.add("--show-managed-fields");
+    }
+    return all;
+  }
+
+  Call<List<Tree>> get(String resource, boolean managedFields, Runnable eachItem) {
     return start(
-        List.of("get", resource),
-        List.of("--all-namespaces", "--output=json"),
-        output -> documents(output, eachItem));
+        List.of("get", resource), listFlags(managedFields), output -> documents(output, eachItem));
   }
 
   /** Lists several kinds with their managed fields, and keeps a reduced form of each object. */
@@ -128,7 +142,7 @@ final class Kubectl implements AutoCloseable {
       List<String> resources, UnaryOperator<Tree> reduce, Runnable eachItem) {
     return start(
         List.of("get", String.join(",", resources)),
-        List.of("--all-namespaces", "--output=json", "--show-managed-fields"),
+        listFlags(true),
         output ->
             KubectlOutput.readReduced(
                 new InputStreamReader(output, StandardCharsets.UTF_8), reduce, eachItem));

@@ -9,6 +9,7 @@ import dev.swarmsim.kubernetes.schema.SchemaType;
 import dev.swarmsim.simulator.kubectl.text.GoJson;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -187,8 +188,17 @@ final class KubectlApply {
         (items, item) ->
             items.stream().filter(other -> id.apply(other).equals(id.apply(item))).findFirst();
     var changes = new ArrayList<Object>();
+    var seen = new HashMap<Object, Integer>();
     for (Object item : wanted) {
-      Optional<?> current = find.apply(live, item);
+      // kubectl pairs items with one key in their order, such as a port for UDP and for TCP.
+      int earlier = seen.merge(id.apply(item), 1, Integer::sum) - 1;
+      Function<List<?>, Optional<?>> paired =
+          items ->
+              items.stream()
+                  .filter(other -> id.apply(other).equals(id.apply(item)))
+                  .skip(earlier)
+                  .findFirst();
+      Optional<?> current = paired.apply(live);
       if (current.isEmpty()) {
         changes.add(item);
       } else if (item instanceof Tree tree
@@ -197,7 +207,7 @@ final class KubectlApply {
         Tree changed =
             patch(
                 field.type(),
-                find.apply(last, item).orElse(null) instanceof Tree old ? old : Tree.EMPTY,
+                paired.apply(last).orElse(null) instanceof Tree old ? old : Tree.EMPTY,
                 tree,
                 now,
                 ofUnions);

@@ -96,8 +96,9 @@ public final class AssumptionBlocks {
     if (!said.containsAll(own)) {
       return likely;
     }
-    return Settlement.IF_TRUE
-        + (own.containsAll(said) ? "As shown." : "As shown, without the harm that is in doubt.");
+    return own.containsAll(said)
+        ? "If these lines are true, nothing else goes wrong."
+        : "If these lines are true, the harm that is in doubt does not happen.";
   }
 
   /** Returns what to know before stating a line. The verdict has the doubt that it settles. */

@@ -215,8 +215,10 @@ public final class Judge {
           new Harm(
               Harm.Kind.GAP,
               gap.subject(),
-              "requests to %s fail for about %s"
-                  .formatted(named(gap.subject()), Prose.duration(gap.nanos())),
+              "requests to %s fail for %s"
+                  .formatted(
+                      named(gap.subject()),
+                      gap.nanos() == 0 ? "a while" : "about " + Prose.duration(gap.nanos())),
               gap.reason(),
               new Harm.Extent(0, 0, gap.nanos())));
     }

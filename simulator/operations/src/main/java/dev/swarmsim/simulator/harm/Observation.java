@@ -70,6 +70,7 @@ public sealed interface Observation {
    * A route on which some or all requests have failed for a while.
    *
    * @param behind the workloads that it led to
+   * @param nanos 0 if the time is unknown
    */
   record RouteGap(Harm.Subject subject, Set<Harm.Subject> behind, long nanos, Harm.Reason reason)
       implements Observation {}

@@ -111,6 +111,8 @@ public final class ChangeText {
 
   static String ending(Rollout rollout, Forecast forecast) {
     return forecast.worst().wording().ending(rollout)
-        + (forecast.isToBlame(rollout) ? "" : ", as before");
+        + (forecast.isToBlame(rollout) || rollout.reason().doubt().isPresent()
+            ? ""
+            : ", as before");
   }
 }

@@ -94,7 +94,7 @@ final class AssumedObjects {
             .forEach(
                 secret ->
                     (creating ? awaited : mounted)
-                        .add("secret " + pod.namespace() + "/" + nameIn(secret)));
+                        .add("secret " + pod.namespace() + "/" + DataReferences.name(secret)));
       }
     }
     awaited.removeAll(mounted);
@@ -108,10 +108,6 @@ final class AssumedObjects {
                 volume.has("projected")
                     ? volume.trees("projected.sources").stream()
                     : Stream.of(volume));
-  }
-
-  private static String nameIn(Tree reference) {
-    return reference.text("secretName", reference.text("name"));
   }
 
   private void addFor(Tree object) {
@@ -148,20 +144,8 @@ final class AssumedObjects {
           priority,
           type -> type.withDefault("value", pod.at("spec.priority")));
     }
-    pod.trees("spec.imagePullSecrets").forEach(one -> addData(ApiKind.SECRET, namespace, one));
-    for (Tree source : volumeSources(pod).toList()) {
-      addData(ApiKind.SECRET, namespace, source.tree("secret"));
-      addData(ApiKind.CONFIG_MAP, namespace, source.tree("configMap"));
-    }
-    for (Tree container : Pods.allContainers(pod)) {
-      for (Tree source : container.trees("envFrom")) {
-        addData(ApiKind.SECRET, namespace, source.tree("secretRef"));
-        addData(ApiKind.CONFIG_MAP, namespace, source.tree("configMapRef"));
-      }
-      for (Tree variable : container.trees("env")) {
-        addData(ApiKind.SECRET, namespace, variable.tree("valueFrom.secretKeyRef"));
-        addData(ApiKind.CONFIG_MAP, namespace, variable.tree("valueFrom.configMapKeyRef"));
-      }
+    for (ApiKind kind : List.of(ApiKind.SECRET, ApiKind.CONFIG_MAP)) {
+      DataReferences.of(pod, kind).forEach(reference -> addData(kind, namespace, reference));
     }
     // A pod without a node may be waiting for its claim.
     if (!Pods.node(pod).isEmpty()) {
@@ -177,16 +161,15 @@ final class AssumedObjects {
   }
 
   private void addData(ApiKind kind, String namespace, Tree reference) {
-    String name = nameIn(reference);
+    String name = DataReferences.name(reference);
     String id = kind.kind().toLowerCase(Locale.ROOT) + " " + namespace + "/" + name;
     if (missing.contains(id) || reference.flag("optional")) {
       return;
     }
     String value = kind == ApiKind.SECRET ? SECRET_VALUE : "assumed";
     var data = new TreeMap<String, String>();
-    Stream.concat(Stream.of(reference), reference.trees("items").stream())
-        .map(item -> item.text("key"))
-        .filter(key -> !key.isEmpty() && !missing.contains(id + " " + key))
+    DataReferences.keys(reference)
+        .filter(key -> !missing.contains(id + " " + key))
         .forEach(key -> data.put(key, value));
     assume(
         kind,

@@ -210,7 +210,7 @@ public final class ClusterCollector {
       return Optional.empty();
     }
     Tree stored =
-        SavedKinds.current(kind, object)
+        LastManifest.annotated(SavedKinds.current(kind, object))
             .without("metadata.managedFields")
             .without("metadata.resourceVersion")
             .without("status.images");

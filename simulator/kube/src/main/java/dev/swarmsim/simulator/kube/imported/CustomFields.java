@@ -9,9 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Divides a custom resource into the fields that a merge patch can set: scalars, empty objects and
@@ -22,12 +20,6 @@ final class CustomFields {
   static final String EMPTY = "{}";
 
   private static final Pattern PLAIN_KEY = Pattern.compile("[\\w-]+");
-
-  private static final Pattern BOOKKEEPING =
-      Pattern.compile(
-          "argocd\\.argoproj\\.io/(tracking-id|installation-id|instance)"
-              + "|(kustomize|helm)\\.toolkit\\.fluxcd\\.io/name(space)?"
-              + "|meta\\.helm\\.sh/release-name(space)?");
 
   private CustomFields() {}
 
@@ -46,51 +38,9 @@ final class CustomFields {
     return hashes;
   }
 
-  /**
-   * Returns the paths that the last manifest had, as kubectl, helm or a server-side apply has
-   * recorded them; empty if there is no such record.
-   */
+  /** Returns the paths that the {@link LastManifest} had; empty if that is unknown. */
   static Optional<Set<String>> applied(Tree stored) {
-    List<Tree> manifests =
-        Stream.concat(
-                PrivateValues.lastApplied(stored).stream(),
-                stored.trees("metadata.managedFields").stream()
-                    .filter(entry -> !entry.has("subresource"))
-                    .filter(
-                        entry ->
-                            entry.text("operation").equals("Apply")
-                                || entry.text("manager").matches("helm(-controller)?"))
-                    .map(entry -> owned(entry.tree("fieldsV1"))))
-            .toList();
-    var paths = new TreeSet<String>();
-    manifests.forEach(manifest -> paths.addAll(values(manifest).keySet()));
-    paths.removeIf(path -> isBookkeeping(path, stored));
-    return manifests.isEmpty() ? Optional.empty() : Optional.of(paths);
-  }
-
-  /** Argo CD, Flux and helm add labels and annotations to the manifests that they apply. */
-  private static boolean isBookkeeping(String path, Tree stored) {
-    String key = path.replaceFirst("^metadata\\.(?:labels|annotations)\\.\"(.*)\"$", "$1");
-    return switch (key) {
-      case "app.kubernetes.io/managed-by" ->
-          stored.annotations().get("meta.helm.sh/release-name") != null;
-      case "app.kubernetes.io/instance" ->
-          stored.trees("metadata.managedFields").stream()
-              .anyMatch(entry -> entry.text("manager").startsWith("argocd"));
-      default -> BOOKKEEPING.matcher(key).matches();
-    };
-  }
-
-  /** Turns a set of managed fields into an object with these fields. A list ends the descent. */
-  private static Tree owned(Tree fields) {
-    var object = new TreeMap<String, Tree>();
-    fields.forEach(
-        (key, inner) -> {
-          if (key.startsWith("f:") && inner instanceof Tree tree) {
-            object.put(key.substring(2), owned(tree));
-          }
-        });
-    return Tree.from(object);
+    return LastManifest.of(stored).map(manifest -> values(manifest).keySet());
   }
 
   /** Returns whether a path is one of some others, or lies inside one. */
@@ -111,7 +61,7 @@ final class CustomFields {
   private static SortedMap<String, Object> values(Tree object) {
     Tree metadata =
         object
-            .withAnnotation(PrivateValues.LAST_APPLIED, null)
+            .withAnnotation(LastManifest.ANNOTATION, null)
             .tree("metadata")
             .mapValues(
                 (key, value) ->

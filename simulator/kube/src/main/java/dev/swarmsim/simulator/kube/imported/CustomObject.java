@@ -101,7 +101,8 @@ public record CustomObject(Tree stored) {
     return stored.trees(SERVICES).stream().map(ServiceReference::of).toList();
   }
 
-  Optional<DerivedSecret> secret() {
+  /** Returns the secret that its controller creates. */
+  public Optional<DerivedSecret> secret() {
     return Optional.of(stored.tree("secret"))
         .filter(one -> !one.isEmpty())
         .map(

@@ -8,8 +8,6 @@ import dev.swarmsim.kubernetes.schema.TreeDecoder;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.text.Prose;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -29,8 +27,7 @@ import java.util.regex.Pattern;
  * template of its replica set. Labels stay, since selectors need them.
  */
 public final class PrivateValues {
-  /** The annotation in which kubectl apply records its manifest. */
-  public static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+  private static final String LAST_APPLIED = LastManifest.ANNOTATION;
 
   /** Annotations that controllers, kubectl and helm act on, and that hold no free text. */
   private static final Pattern PUBLIC_ANNOTATION =
@@ -142,22 +139,10 @@ public final class PrivateValues {
    */
   private static Optional<Tree> applied(ApiKind kind, Tree object) {
     try {
-      return lastApplied(object)
+      return LastManifest.recorded(object)
           .filter(applied -> ApiKind.of(applied).equals(Optional.of(kind)))
           .map(applied -> new TreeDecoder(false).decode(kind.type(), applied));
     } catch (IllegalArgumentException unreadable) {
-      return Optional.empty();
-    }
-  }
-
-  /** Returns the manifest that kubectl apply has recorded in an object. */
-  public static Optional<Tree> lastApplied(Tree object) {
-    String text = object.annotations().value(LAST_APPLIED);
-    try {
-      return !text.isEmpty() && Tree.fromJson(Json.parseWhole(text)) instanceof Tree manifest
-          ? Optional.of(manifest)
-          : Optional.empty();
-    } catch (JsonException | IllegalArgumentException unreadable) {
       return Optional.empty();
     }
   }

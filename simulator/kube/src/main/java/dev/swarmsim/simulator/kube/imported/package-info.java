@@ -6,7 +6,7 @@
  *   <li>Reading: {@code KubectlOutput} splits text into documents, {@code SharedTrees} parses JSON,
  *       {@code ClusterCollector} makes a {@code ClusterCapture} of the {@code ImportedKinds}, and
  *       {@code PrivateValues} hides values. {@code SavedKinds}, {@code SavedCoverage} and {@code
- *       DamagedValues} interpret dumps.
+ *       DamagedValues} interpret dumps, and {@code LastManifest} managed fields.
  *   <li>{@code CustomCollector} reduces custom resources to {@code CustomResources}: each {@code
  *       CustomDefinition} to its defaults, and each {@code CustomObject} to hashes of its {@code
  *       CustomFields} with each {@code ServiceReference} and its {@code DerivedSecret}.

@@ -179,7 +179,8 @@ public record ManifestCheck(
     if (end.exitCode() != 0) {
       var errors = new ArrayList<ReportedFinding>();
       for (String line :
-          KubectlErrors.of(words, end, watch.writes(), kind -> List.of(), false).lines()) {
+          KubectlErrors.of(words, end, watch.writes(), kind -> List.of(), kind -> false, false)
+              .lines()) {
         errors.add(
             ReportedFinding.rejection(
                 placeOf(line, objects, manifests),

@@ -14,10 +14,16 @@ import java.util.Optional;
  * A custom resource that names services, such as the route of a proxy.
  *
  * @param kind with its group
- * @param written whether the services are those of a manifest, and so may never have existed
  */
 public record CustomRoute(
-    String kind, String name, List<ServiceReference> services, boolean written) {
+    String kind, String name, List<ServiceReference> services, Origin origin) {
+  /** Where its services come from. Those of a manifest may never have existed. */
+  public enum Origin {
+    STORED,
+    WRITTEN,
+    /** A manifest that no longer names a service that the stored resource did. */
+    REDIRECTED
+  }
 
   Harm.Subject subject() {
     return new Harm.Subject(kind.split("\\.", 2)[0].toLowerCase(Locale.ROOT), name);
@@ -37,7 +43,11 @@ public record CustomRoute(
       return Optional.empty();
     }
     // A new route may come before its service, as a new service may before its workload.
-    if (old.filter(reference::fits).isEmpty() && !(written && now.isPresent())) {
+    boolean mistyped =
+        now.isPresent()
+            ? origin != Origin.STORED
+            : origin == Origin.REDIRECTED && !reference.port().isEmpty();
+    if (old.filter(reference::fits).isEmpty() && !mistyped) {
       return Optional.empty();
     }
     String service = "the service " + reference.key();

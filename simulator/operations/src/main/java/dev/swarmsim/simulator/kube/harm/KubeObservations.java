@@ -47,7 +47,10 @@ public final class KubeObservations {
   private final List<Observation> earlier = new ArrayList<>();
   private Optional<String> withoutQuorum = Optional.empty();
   private Collection<String> lostZones = List.of();
-  private List<Observation> routeGaps = List.of();
+
+  /** Present for a plan. */
+  private Optional<List<Observation>> routeGaps = Optional.empty();
+
   private List<CustomRoute> customRoutes = List.of();
 
   public KubeObservations(KubeRehearsal run, WorkloadWatch watch) {
@@ -72,7 +75,7 @@ public final class KubeObservations {
 
   /** Adds what only a plan follows: its services over time, and the custom resources. */
   public KubeObservations withRoutes(RouteWatch measured, List<CustomRoute> custom) {
-    routeGaps = measured.gaps();
+    routeGaps = Optional.of(measured.gaps());
     customRoutes = custom;
     return this;
   }
@@ -134,7 +137,11 @@ public final class KubeObservations {
       Predicate<KubeWorkload> gone = one -> deletions.isRemoved(one) || wasCrashing(one);
       seen.addAll(routes.until(after, changed::contains, gone));
       customRoutes.forEach(route -> seen.addAll(routes.ofCustom(route, after, gone)));
-      seen.addAll(routeGaps);
+      routeGaps.ifPresent(
+          gaps -> {
+            seen.addAll(gaps);
+            seen.addAll(routes.ofJobs(after, changed::contains));
+          });
       seen.addAll(deletions.observations());
       seen.addAll(earlier.isEmpty() ? evictions() : List.of());
     }

@@ -139,6 +139,56 @@ public final class KubeRoutes {
     return seen;
   }
 
+  /**
+   * Returns each service that newly selects the pods of a job. They get requests while they run,
+   * which a cron job does again and again.
+   */
+  List<Observation> ofJobs(KubeState later, Predicate<String> changed) {
+    var seen = new ArrayList<Observation>();
+    var next = new KubeRoutes(later, unknowns);
+    for (KubeWorkload job : later.workloads()) {
+      Tree template = KubeWorkload.template(later.object(job));
+      if (!job.isJob() || !changed.test(job.namespace()) || template.isEmpty()) {
+        continue;
+      }
+      for (Tree service : later.objects().in(ApiKind.SERVICE, job.namespace())) {
+        var subject = new Harm.Subject("service", service.key());
+        next.strayJob(service, job, template, this)
+            .ifPresent(
+                reason ->
+                    seen.add(
+                        job.is(ApiKind.CRON_JOB)
+                            ? new Observation.Route(subject, Set.of(), false, 0, List.of(reason))
+                            : new Observation.RouteGap(
+                                subject,
+                                Set.of(),
+                                0,
+                                Harm.Reason.of(HarmCause.ENDPOINTS, reason.text()))));
+      }
+    }
+    return seen;
+  }
+
+  private Optional<Harm.Reason> strayJob(
+      Tree service, KubeWorkload job, Tree template, KubeRoutes old) {
+    if (!service.has("spec.selector") || !selector(service).matches(template.labels())) {
+      return Optional.empty();
+    }
+    StrayEnds strays =
+        old.straysOf(old.state.objects().find(ApiKind.SERVICE, service.key()).orElse(Tree.EMPTY));
+    List<ServiceEnd> all = StrayEnds.samples(allEnds(service).toList());
+    for (Tree port : service.trees("spec.ports")) {
+      String protocol = port.text("protocol");
+      int number = Pods.port(template, port.get("targetPort"), protocol);
+      Optional<Harm.Reason> reason =
+          strays.ofNewcomer(new ServiceEnd(template, job, protocol, number), all);
+      if (reason.isPresent()) {
+        return reason;
+      }
+    }
+    return Optional.empty();
+  }
+
   /** Returns each reference of a custom resource to a service that is broken at a later time. */
   List<Observation> ofCustom(CustomRoute route, KubeState later, Predicate<KubeWorkload> removed) {
     var seen = new ArrayList<Observation>();
@@ -148,6 +198,15 @@ public final class KubeRoutes {
         Tree old = state.objects().find(ApiKind.SERVICE, reference.key()).orElse(Tree.EMPTY);
         List<KubeWorkload> behind = allEnds(old).map(ServiceEnd::workload).distinct().toList();
         boolean requested = !behind.isEmpty() && behind.stream().allMatch(removed);
+        broken
+            .get()
+            .doubt()
+            .ifPresent(
+                doubt ->
+                    unknowns.likelyHarm(
+                        doubt,
+                        "Requests to the %s %s fail."
+                            .formatted(route.subject().kind(), route.name())));
         seen.add(
             new Observation.Route(route.subject(), Set.of(), requested, 0, List.of(broken.get())));
       }

@@ -56,16 +56,9 @@ final class StrayEnds {
    * @param all the {@link #samples} of all ports of the service now
    */
   Optional<Harm.Reason> of(ServiceEnd end, List<ServiceEnd> all) {
-    if (isNewcomer(end.workload())) {
-      Optional<Harm.Reason> foreign =
-          all.stream()
-              .filter(other -> other.target().equals(end.target()))
-              .filter(other -> !other.workload().equals(end.workload()))
-              .flatMap(other -> beside(end, other).stream())
-              .findFirst();
-      if (foreign.isPresent()) {
-        return foreign;
-      }
+    Optional<Harm.Reason> foreign = ofNewcomer(end, all);
+    if (foreign.isPresent()) {
+      return foreign;
     }
     if (end.isDeclared() || end.declared().isEmpty()) {
       return Optional.empty();
@@ -81,13 +74,22 @@ final class StrayEnds {
                     .formatted(end.target())));
   }
 
+  /** Like {@link #of}, but only for a workload that the service did not select before. */
+  Optional<Harm.Reason> ofNewcomer(ServiceEnd end, List<ServiceEnd> all) {
+    if (!isNewcomer(end.workload())) {
+      return Optional.empty();
+    }
+    return all.stream()
+        .filter(other -> other.target().equals(end.target()))
+        .filter(other -> !other.workload().equals(end.workload()))
+        .flatMap(other -> beside(end, other).stream())
+        .findFirst();
+  }
+
   /** A job, or a workload without a ready pod, may have been selected and had no endpoint. */
   private boolean isNewcomer(KubeWorkload workload) {
     Tree object = before.object(workload);
-    Tree template =
-        object.has("spec.jobTemplate")
-            ? object.tree("spec.jobTemplate.spec.template")
-            : object.has("spec.template") ? object.tree("spec.template") : object;
+    Tree template = KubeWorkload.template(object);
     boolean wasSelected =
         !object.isEmpty()
             && oldService.has("spec.selector")

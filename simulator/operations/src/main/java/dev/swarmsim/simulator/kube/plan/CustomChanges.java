@@ -18,6 +18,7 @@ import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.plan.ObjectChange;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +27,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares the custom resources in a command's manifests with those of the cluster file. The copy
@@ -35,6 +38,10 @@ import java.util.stream.Collectors;
  */
 final class CustomChanges {
   private static final String SECRETS_FILE = "derived-secrets.yaml";
+
+  /** The names of definitions whose objects are likely to refer to services. */
+  private static final Pattern ROUTES =
+      Pattern.compile("\\w*(route\\w*|prox(y|ie)s|virtualse\\w+|ingresses|mappings)\\..*");
 
   private final KubeRehearsal run;
   private final KubeState submitted;
@@ -51,6 +58,7 @@ final class CustomChanges {
   private final Set<String> doubts = new TreeSet<>();
   private final Set<String> advice = new TreeSet<>();
   private final Set<String> unchangedUids = new TreeSet<>();
+  private final Set<ApiKind> deletedKinds = EnumSet.noneOf(ApiKind.class);
   private final Set<String> kinds = new TreeSet<>();
 
   /** Compares the manifests of a command that has just run. */
@@ -63,7 +71,9 @@ final class CustomChanges {
     this.known = file.map(one -> one.capture().custom()).orElse(CustomResources.UNKNOWN);
     for (CustomObject object : known.objects().values()) {
       if (!object.services().isEmpty()) {
-        put(new CustomRoute(object.kind(), object.label(), object.services(), false));
+        put(
+            new CustomRoute(
+                object.kind(), object.label(), object.services(), CustomRoute.Origin.STORED));
       }
     }
     for (Tree manifest : file.isEmpty() ? List.<Tree>of() : KubectlCli.objectsOf(words, files)) {
@@ -71,8 +81,50 @@ final class CustomChanges {
           && CustomType.definitionOf(manifest, before.objects()).isEmpty()) {
         kinds.add(manifest.text("kind") + " " + manifest.text("apiVersion"));
         compare(known.scoped(manifest));
+      } else if (command.equals("delete")) {
+        ApiKind.of(manifest)
+            .filter(kind -> CustomResources.ROLES.contains(kind) && known.knows(kind))
+            .ifPresent(kind -> deleteRole(kind, manifest));
       }
     }
+    if (losesPort(before)) {
+      known.unread().keySet().stream()
+          .filter(ROUTES.asMatchPredicate())
+          .forEach(name -> doubts.add("the " + name + ", which were not read"));
+    }
+  }
+
+  private void deleteRole(ApiKind kind, Tree given) {
+    Tree manifest = kind.isNamespaced() ? given : given.without("metadata.namespace");
+    deletedKinds.add(kind);
+    if (known.find(manifest).isPresent()) {
+      changes.add(
+          ObjectChange.of(
+              KubePlanner.noun(kind), label(manifest), ObjectChange.Operation.REMOVE, List.of()));
+    }
+  }
+
+  /** Returns whether the deletions of a kind, which the copy lacks, are listed here. */
+  boolean listsDeletions(ApiKind kind) {
+    return deletedKinds.contains(kind);
+  }
+
+  /** Returns whether a service has gone, or no longer has one of its ports. */
+  private boolean losesPort(KubeState before) {
+    for (Tree old : before.objects().notIn(ApiKind.SERVICE, submitted.objects())) {
+      Tree now = submitted.objects().find(ApiKind.SERVICE, old.key()).orElse(Tree.EMPTY);
+      if (!portsOf(now).containsAll(portsOf(old))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static List<String> portsOf(Tree service) {
+    return service.trees("spec.ports").stream()
+        .flatMap(port -> Stream.of(port.text("name"), Long.toString(port.number("port"))))
+        .filter(port -> !port.isEmpty())
+        .toList();
   }
 
   private void put(CustomRoute route) {
@@ -189,17 +241,33 @@ final class CustomChanges {
       String clause) {
     changes.add(ObjectChange.of(noun(manifest), label(manifest), operation, settings));
     doubts.add(doubt(manifest.text("kind"), clause));
-    if (command.matches("apply|create|replace")) {
-      DerivedSecret.of(manifest).ifPresent(secrets::add);
-    }
     if (command.matches("apply|create|replace|delete")) {
-      put(
-          new CustomRoute(
-              ApiKind.qualifiedKind(manifest),
-              label(manifest),
-              command.equals("delete") ? List.of() : ServiceReference.in(manifest),
-              true));
+      follow(manifest, command.equals("delete") ? Tree.EMPTY : manifest);
     }
+  }
+
+  /** Notes the secret and the services of a resource, whose next version is empty if it goes. */
+  private void follow(Tree manifest, Tree next) {
+    Optional<CustomObject> stored = known.find(manifest);
+    Optional<DerivedSecret> secret = DerivedSecret.of(next);
+    secret.ifPresent(secrets::add);
+    stored
+        .flatMap(CustomObject::secret)
+        .ifPresent(
+            old ->
+                doubts.addAll(new DroppedKeys(submitted, run.unknowns()).ofDerived(old, secret)));
+    List<ServiceReference> services = ServiceReference.in(next);
+    List<String> named = services.stream().map(ServiceReference::key).toList();
+    boolean redirected =
+        stored.stream()
+            .flatMap(one -> one.services().stream())
+            .anyMatch(old -> !named.contains(old.key()));
+    put(
+        new CustomRoute(
+            ApiKind.qualifiedKind(manifest),
+            label(manifest),
+            services,
+            redirected ? CustomRoute.Origin.REDIRECTED : CustomRoute.Origin.WRITTEN));
   }
 
   /**

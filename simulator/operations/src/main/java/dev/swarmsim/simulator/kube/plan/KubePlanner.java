@@ -90,7 +90,13 @@ public final class KubePlanner {
     KubeState after = rehearsal.state();
     var observations = new KubeObservations(rehearsal, watch).withRoutes(routes, custom.routes());
     KubectlErrors errors =
-        KubectlErrors.of(words, end, writes, kind -> unknowns.unread().anywhere(kind), withValues);
+        KubectlErrors.of(
+            words,
+            end,
+            writes,
+            kind -> unknowns.unread().anywhere(kind),
+            custom::listsDeletions,
+            withValues);
     errors.undefined().forEach(custom::addUndefined);
     var written = new WrittenObjects(unknowns, before, submitted, observations, custom, withValues);
     writes.stream()

@@ -102,7 +102,9 @@ final class WrittenObjects {
     ApiKind kind = write.request().kind();
     String namespace = write.request().namespace();
     if (kind == ApiKind.SECRET && operation != ObjectChange.Operation.REMOVE) {
-      doubts.addAll(unknowns.ofDroppedKeys(old, now));
+      if (unknowns.isAssumed(old)) {
+        doubts.addAll(new DroppedKeys(submitted, unknowns).ofSecret(old, now));
+      }
     } else {
       (ImportedKinds.ALL.contains(kind) ? doubts : unimported)
           .addAll(unknowns.unread().in(namespace, kind));

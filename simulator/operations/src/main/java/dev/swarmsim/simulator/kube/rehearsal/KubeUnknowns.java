@@ -16,7 +16,6 @@ import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.imported.GrowingGroups;
-import dev.swarmsim.simulator.kube.imported.PrivateValues;
 import dev.swarmsim.simulator.kube.imported.StandIns;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
@@ -436,23 +435,14 @@ public final class KubeUnknowns {
         .count();
   }
 
-  /**
-   * Returns a doubt if a secret's manifest lacks keys that pods use. The copy's secret keeps them,
-   * and the real one may not.
-   */
-  public List<String> ofDroppedKeys(Tree old, Tree now) {
-    if (file.filter(known -> known.isAssumed(old)).isEmpty()) {
-      return List.of();
-    }
-    Tree manifest = PrivateValues.lastApplied(now).orElse(now);
-    Tree written = manifest.tree("data").putAll(manifest.tree("stringData"));
-    return old.tree("data").keys().stream()
-        .filter(key -> written.get(key) == null)
-        .map(
-            key ->
-                "the key %s of the secret %s, which is used and not in the manifest"
-                    .formatted(key, old.key()))
-        .toList();
+  /** Returns whether an object of the copy stands in for one that was not read. */
+  public boolean isAssumed(Tree object) {
+    return file.filter(known -> known.isAssumed(object)).isPresent();
+  }
+
+  /** Returns a doubt that will probably end badly, and records how, in a sentence. */
+  public String likelyHarm(String doubt, String outcome) {
+    return assumptions.likelyHarm(doubt, outcome);
   }
 
   /** Returns whether the file has hidden values, and no key to recognize an unchanged one. */

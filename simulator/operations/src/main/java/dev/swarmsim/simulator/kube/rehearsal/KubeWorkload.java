@@ -59,6 +59,14 @@ public record KubeWorkload(String kind, String namespace, String name)
                     owner.text("name")));
   }
 
+  /** Returns the template of a workload's object, or a pod itself. */
+  public static Tree template(Tree object) {
+    if (object.has("spec.jobTemplate")) {
+      return object.tree("spec.jobTemplate.spec.template");
+    }
+    return object.has("spec.template") ? object.tree("spec.template") : object;
+  }
+
   /** Returns whether a pod only mirrors a static one, which no controller and no drain touches. */
   public static boolean isMirror(Tree pod) {
     return pod.annotations().get("kubernetes.io/config.mirror") != null;

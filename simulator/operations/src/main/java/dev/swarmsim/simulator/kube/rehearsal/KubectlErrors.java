@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -68,12 +69,14 @@ public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefi
    *
    * @param words those after {@code kubectl}
    * @param unknown returns the doubt about a kind of which the copy may lack objects
+   * @param compared whether the caller knows what becomes of the missing objects of a kind
    */
   public static KubectlErrors of(
       List<String> words,
       CommandEnd end,
       List<UserWrite> writes,
       Function<ApiKind, List<String>> unknown,
+      Predicate<ApiKind> compared,
       boolean withValues) {
     var lines = new LinkedHashSet<String>();
     var doubts = new ArrayList<String>();
@@ -81,6 +84,7 @@ public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefi
     if (end.exitCode() == 0) {
       return new KubectlErrors(List.of(), List.of(), List.of());
     }
+    boolean expected = false;
     for (UserWrite write : writes) {
       ApiKind kind = write.request().kind();
       if (write.result().succeeded()
@@ -94,7 +98,9 @@ public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefi
       boolean invalid =
           write.result().code() == 400
               || (write.result().code() == 422 && write.before().isEmpty());
-      if (!unknown.apply(kind).isEmpty() && !invalid) {
+      if (compared.test(kind) && write.result().code() == 404) {
+        expected = true;
+      } else if (!unknown.apply(kind).isEmpty() && !invalid) {
         doubts.addAll(unknown.apply(kind));
       } else {
         lines.add(
@@ -123,14 +129,15 @@ public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefi
                     custom.group(2),
                     line.replaceFirst(".*? name: \"([^\"]*)\".*", "$1")));
       } else if (unread.isPresent()) {
-        doubts.addAll(unknown.apply(unread.get()));
+        expected |= compared.test(unread.get());
+        doubts.addAll(compared.test(unread.get()) ? List.of() : unknown.apply(unread.get()));
       } else if (line.matches(
               "(error: )?(resource mapping|error parsing|error validating|unable to decode).*")
           || (!explained && line.matches("(error|Error from|cannot delete).*"))) {
         lines.add(withValues ? line : withoutInput(withoutArguments(line, words)));
       }
     }
-    if (lines.isEmpty() && doubts.isEmpty() && undefined.isEmpty()) {
+    if (lines.isEmpty() && doubts.isEmpty() && undefined.isEmpty() && !expected) {
       lines.add("exit code " + end.exitCode() + "; --show-run prints its output");
     }
     return new KubectlErrors(List.copyOf(lines), doubts, List.copyOf(undefined));

@@ -4,7 +4,7 @@ import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.kube.imported.PrivateValues;
+import dev.swarmsim.simulator.kube.imported.LastManifest;
 
 /**
  * A request by which kubectl has tried to change an object.
@@ -43,7 +43,7 @@ public record UserWrite(ApiRequest request, Tree before, ApiResult result) {
 
   private static Tree content(Tree object) {
     return object
-        .withAnnotation(PrivateValues.LAST_APPLIED, null)
+        .withAnnotation(LastManifest.ANNOTATION, null)
         .edit(
             "metadata",
             metadata ->

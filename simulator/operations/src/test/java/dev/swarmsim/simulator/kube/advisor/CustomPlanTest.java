@@ -388,6 +388,87 @@ class CustomPlanTest {
   }
 
   @Test
+  void keyThatASealedSecretDropsIsInDoubtWhileAWorkloadNamesIt() {
+    String variable = "env: [{name: A, valueFrom: {secretKeyRef: {name: login, key: user}}}],";
+    Tree stored = parse(sealed("user: x, spare: y")).with("metadata.uid", "sealed");
+    String using = WEB.replace("image:", variable + " image:");
+
+    assertEquals(1, plan(copy(stored), using + sealed("user: x")).undecided().size());
+    assertEquals(1, plan(copy(stored), WEB + sealed("spare: y")).undecided().size());
+    assertSays(
+        "the key user of the secret default/login", plan(copy(stored), using + sealed("spare: y")));
+  }
+
+  @Test
+  void routeThatMovesToAMissingServiceIsNamed() {
+    String mistyped = ENTRANCE.replace("web, port: 80}, {name: hunter3,", "wbe,");
+
+    assertSays("the service default/wbe does not exist", plan(copy(applied(ENTRANCE)), mistyped));
+  }
+
+  @Test
+  void lostPortIsInDoubtIfRoutesWereNotRead() {
+    UnaryOperator<ClusterCapture> forbidden =
+        capture -> {
+          capture.custom().unread().put("httproutes.gateway.networking.k8s.io", "forbidden");
+          return capture;
+        };
+    ClusterFile file = file(forbidden);
+
+    assertEquals(
+        List.of(),
+        plan(TestClusters.open(file.spec("copy")), WEB.replace("1.27", "1.28")).undecided());
+    assertEquals(
+        List.of("the httproutes.gateway.networking.k8s.io, which were not read"),
+        plan(TestClusters.open(file.spec("copy")), WEB.replace("port: 80", "port: 81"))
+            .undecided());
+  }
+
+  @Test
+  void deletedBindingIsListed() {
+    Advice advice = plan(copy(), List.of("delete", "-f", "old.yaml"), Map.of("old.yaml", BINDING));
+
+    assertEquals("remove clusterrolebinding readers", changes(advice));
+    assertEquals(List.of(), advice.undecided());
+    assertEquals(Tone.WARNING, advice.tone());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kustomize-controller, Apply, change configmap default/settings data.old",
+    "helm, Update, change configmap default/settings data.old",
+    "unknown-tool, Apply, change configmap default/settings data.old",
+    "kubectl-create, Update, ''"
+  })
+  void builtInObjectLosesTheFieldsThatItsDeployerOwns(
+      String manager, String operation, String expected) {
+    Tree stored =
+        parse(
+            """
+            apiVersion: v1
+            kind: ConfigMap
+            metadata:
+              name: settings
+              namespace: default
+              uid: settings
+              labels: {kustomize.toolkit.fluxcd.io/name: apps}
+              managedFields:
+                - manager: %s
+                  operation: %s
+                  fieldsV1:
+                    f:data: {f:mode: {}, f:old: {}}
+                    f:metadata: {f:labels: {f:kustomize.toolkit.fluxcd.io/name: {}}}
+                - {manager: injector, operation: Apply, fieldsV1: {f:data: {f:added: {}}}}
+            data: {mode: live, old: x, added: x}
+            """
+                .formatted(manager, operation));
+    String manifest =
+        "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {mode: live}}";
+
+    assertEquals(expected, changes(plan(copy(stored), manifest)));
+  }
+
+  @Test
   void applyingADefinitionDeletesNothingThatItsObjectsOwn() {
     Tree owner = parse("{apiVersion: example.com/v1, kind: Entrance, name: web, uid: entrance}");
     KubeRehearsal copy =

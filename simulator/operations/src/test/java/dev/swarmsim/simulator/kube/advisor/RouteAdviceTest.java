@@ -170,6 +170,38 @@ class RouteAdviceTest {
     assertSays("not configured for dual-stack", plan(copy(SHOP), dual.replace("front", "second")));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Job     | TEMPLATE                                               | shop  | gap service default/front
+          CronJob | schedule: 0 3 29 2 *, jobTemplate: {spec: {TEMPLATE}} | shop  | route service default/front?
+          CronJob | schedule: 0 3 29 2 *, jobTemplate: {spec: {TEMPLATE}} | other | ''
+          """)
+  void jobThatAServiceSelectsGetsRequestsWhileItRuns(
+      String kind, String spec, String app, String harm) {
+    String template =
+        "template: {metadata: {labels: {app: "
+            + app
+            + "}}, spec: {restartPolicy: Never, containers: [{name: a, image: example/api:1}]}}";
+    String job =
+        "{apiVersion: batch/v1, kind: %s, metadata: {name: chore}, spec: {%s}}"
+            .formatted(kind, spec.replace("TEMPLATE", template));
+
+    assertEquals(harm, String.join(", ", harms(plan(copy(SHOP), job))));
+  }
+
+  @Test
+  void unchangedServiceWithOnePortForTwoProtocolsIsNoChange() {
+    String dns =
+        SHOP.replace(
+            "{port: 80, targetPort: 8080}",
+            "{name: udp, port: 53, protocol: UDP}, {name: tcp, port: 53, protocol: TCP}");
+
+    assertEquals("No changes.", plan(copy(dns), dns).verdict());
+  }
+
   @Test
   void podsThatNeverDeclaredThePortAreNot() {
     String before = API + service("{app: shop}", 80);
