@@ -51,11 +51,15 @@ public final class Planner {
       Pattern.compile("port '\\d+' is already in use by service '([^']+)'");
   private static final Pattern LOG_PREFIX = Pattern.compile("^time=\"[^\"]*\" level=warning msg=");
 
-  /** Docker's errors that quote a value of a stack file or a line of an environment file. */
+  /**
+   * Docker's errors that quote a value of a stack file or a line of an environment file. The error
+   * of a required variable quotes only its name and the message that the file has for this case.
+   */
   private static final Pattern QUOTED_VALUE =
       Pattern.compile(
-          "(?<=: )\".*\"(?=; you may need to escape)|(?<=variable )'.*'(?= contains"
-              + " whitespaces)|(?<=no variable name on line )'.*'");
+          "(?<=: )\"(?!required variable \\w+ is missing a value: ).*\"(?=; you may need to escape)"
+              + "|(?<=variable )'.*'(?= contains whitespaces)"
+              + "|(?<=no variable name on line )'.*'");
 
   private final Rehearsal rehearsal;
   private final boolean withValues;

@@ -124,6 +124,18 @@ class StackPlanTest {
     assertVerdict("nothing changes. Not set, and so empty: X in s_web.", advice);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"${X:?set it}", "${X?set it}"})
+  void requiredVariableIsNamedWithItsMessageButWithoutTheRestOfTheValue(String use) {
+    String stack = stack("environment: ['A=private" + use + "']");
+
+    Advice advice = plan(TestSwarms.after("managers: 1", "node ls"), stack, "");
+
+    String all = advice.verdict() + advice.blocks() + advice.data();
+    assertTrue(all.contains("required variable X is missing a value: set it"), all);
+    assertFalse(all.contains("private"), all);
+  }
+
   @Test
   void partOfAPasswordIsNotNamed() {
     String stack = stack("environment: ['A=pa$SECRET1', 'B=$apr1$secret2']");
