@@ -19,8 +19,8 @@ import java.util.TreeSet;
 
 /**
  * Gives a saved session what its opened scenario asks for: the name, the description, the
- * expectations, also those of steps, and the steps that are still to come. Whoever receives a
- * failure and tries a remedy then sends back the same question.
+ * expectations, also those of steps, and the steps that are still to come. A remedy for a shared
+ * failure is then saved with the same expectations.
  */
 final class OpenedParts {
   private final ScenarioSpec opened;
