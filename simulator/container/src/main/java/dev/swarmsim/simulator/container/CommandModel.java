@@ -61,10 +61,7 @@ public final class CommandModel {
 
   /** Models a container's command in the given context. */
   static CommandModel of(ContainerSpec spec, ProcessContext context, ProgramRule programRule) {
-    List<String> words = isShell(spec) ? List.of("sh") : words(spec);
-    if (words.isEmpty() && programRule.role() == ProgramRule.Role.TASK) {
-      words = List.of(ProgramRules.DEFAULT_COMMAND);
-    }
+    List<String> words = evaluatedWords(spec, programRule.role());
     // The command sh reads more options, takes arguments, and reports the syntax that it lacks.
     Optional<Script> script = words.size() == 3 ? script(words) : Optional.empty();
     if (script.isEmpty() && !words.isEmpty()) {
@@ -87,6 +84,14 @@ public final class CommandModel {
     var words = new ArrayList<>(spec.getCommandList());
     words.addAll(spec.getArgsList());
     return words;
+  }
+
+  /** Returns the words that are evaluated for a container; empty for an image's own server. */
+  static List<String> evaluatedWords(ContainerSpec spec, ProgramRule.Role role) {
+    List<String> words = isShell(spec) ? List.of("sh") : words(spec);
+    return words.isEmpty() && role == ProgramRule.Role.TASK
+        ? List.of(ProgramRules.DEFAULT_COMMAND)
+        : words;
   }
 
   /** Returns whether a container runs a shell or {@code cat} with standard input open. */

@@ -150,7 +150,7 @@ final class Processes {
 
   /** Returns the exit of the main process, as far as it is known. */
   Optional<CommandModel.End> exit() {
-    return stepped.isPresent() ? stepped.get().exit() : commandModel().end();
+    return stepped.isPresent() ? stepped.get().exit() : command().flatMap(CommandModel::end);
   }
 
   /** Returns a warning if the command of the new container cannot be simulated. */
@@ -168,6 +168,15 @@ final class Processes {
   /** Returns the model of the main process, given the input and file changes so far. */
   CommandModel commandModel() {
     return commandModel(network.recorded());
+  }
+
+  /** Returns that model only if there is a command to evaluate, because its context is costly. */
+  private Optional<CommandModel> command() {
+    Container now = container();
+    ProgramRule.Role role = ProgramRules.role(now, program, behaviour);
+    return CommandModel.evaluatedWords(now.task().getSpec().getContainer(), role).isEmpty()
+        ? Optional.empty()
+        : Optional.of(commandModel());
   }
 
   private CommandModel commandModel(NetworkAccess access) {
@@ -227,7 +236,9 @@ final class Processes {
     if (!running()) {
       return Optional.empty();
     }
-    return stepped.isPresent() ? stepped.get().current() : commandModel().evaluate(ageNanos());
+    return stepped.isPresent()
+        ? stepped.get().current()
+        : command().flatMap(model -> model.evaluate(ageNanos()));
   }
 
   /** Evaluates the main process up to now, and performs its network steps that are due. */
@@ -427,7 +438,8 @@ final class Processes {
       stepped = Optional.of(new SteppedProcess(this, host, mounts, onInputChanged));
       stepped.get().step();
     } else {
-      assumption = commandModel().evaluate(Long.MAX_VALUE).flatMap(Shell::assumption);
+      assumption =
+          command().flatMap(model -> model.evaluate(Long.MAX_VALUE)).flatMap(Shell::assumption);
     }
   }
 

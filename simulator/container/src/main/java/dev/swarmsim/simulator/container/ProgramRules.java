@@ -28,6 +28,9 @@ final class ProgramRules {
   private static final Pattern KERNEL = Pattern.compile("/(dev|proc|sys)(/.*)?");
   private static final Pattern SYSTEM = Pattern.compile("/(s?bin|etc|lib|opt|run|usr|var)(/.*)?");
 
+  /** The label's exit code, and the nanoseconds until the exit. */
+  private static final Pattern EXIT = Pattern.compile("[0-9]{1,3} ([0-9]{1,18}|never)");
+
   private ProgramRules() {}
 
   /** Returns the role of the main process. */
@@ -125,7 +128,7 @@ final class ProgramRules {
   /** Returns a behaviour with the exit of a container's label, if it has one. */
   static Behaviour withLabelledExit(Behaviour given, ContainerSpec spec) {
     String label = spec.getLabelsOrDefault(PodLabels.EXIT, "");
-    if (!label.matches("[0-9]{1,3} ([0-9]{1,18}|never)")) {
+    if (label.isEmpty() || !EXIT.matcher(label).matches()) {
       return given;
     }
     String[] parts = label.split(" ", 2);

@@ -36,12 +36,14 @@ public final class PublicImage implements Image {
 
   private final ImageName name;
   private final String id;
+  private final String tagged;
   private ImageConfig config;
   private Image content;
 
   public PublicImage(ImageName name) {
     this.name = name;
     this.id = name.imageId();
+    this.tagged = name.tagged();
   }
 
   /**
@@ -182,7 +184,7 @@ public final class PublicImage implements Image {
 
   @Override
   public Optional<String> origin() {
-    return Optional.of(name.tagged());
+    return Optional.of(tagged);
   }
 
   @Override
