@@ -3,7 +3,6 @@ package dev.swarmsim.api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -13,15 +12,10 @@ import java.util.stream.Collectors;
 final class Compatibility {
   private final MavenModules modules;
   private final SignatureReader reader;
-  private final Predicate<String> mayGrow;
 
-  /**
-   * @param mayGrow whether an enum or a sealed type may gain cases
-   */
-  Compatibility(MavenModules modules, SignatureReader reader, Predicate<String> mayGrow) {
+  Compatibility(MavenModules modules, SignatureReader reader) {
     this.modules = modules;
     this.reader = reader;
-    this.mayGrow = mayGrow;
   }
 
   /** Returns one line for each broken promise. */
@@ -61,9 +55,11 @@ final class Compatibility {
       if (added.containsKey(now.text())) {
         if (now.is("abstract") && !sealed && !isEnum(today)) {
           problems.add("has a new abstract method: " + now.text());
-        } else if (now.text().matches("(constant|permits) .*") && !mayGrow.test(name)) {
+        } else if (now.isCase() && !release.growing().contains(name)) {
           problems.add(
-              "has a new case, and its Javadoc does not say that a switch needs a default: " + now);
+              "has a new case, but the Javadoc of that release did not say that a switch needs a"
+                  + " default: "
+                  + now);
         }
       }
     }

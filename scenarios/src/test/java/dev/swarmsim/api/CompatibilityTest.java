@@ -4,14 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,47 +19,48 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CompatibilityTest {
   /** The type before and after, and a part of the expected finding, or "ok". */
   private static final List<List<String>> CHANGES =
-      """
-      public class T {}                                       | class T {}                                              | no longer public
-      public class T { public static class N {} }             | public class T {}                                       | N is gone
-      public class T { public void m() {} }                   | public class T {}                                       | void m()
-      public class T { public void m(int a) {} }              | public class T { public void m(long a) {} }             | void m(int)
-      public class T { public void m(int... a) {} }           | public class T { public void m(int[] a) {} }            | void m(int...)
-      public class T { public Object f; }                     | public class T { public String f; }                     | Object f
-      public class T { public int f; }                        | public class T { public final int f = "".length(); }    | "final int f"
-      public class T {}                                       | public class T { public T(int a) {} }                   | new()
-      public class T { public void m() {} }                   | public class T { protected void m() {} }                | "protected void m()"
-      public class T { public void m() {} }                   | public class T { public static void m() {} }            | "static void m()"
-      public class T { public static void m() {} }            | public class T { public void m() {} }                   | to "void m()"
-      public class T { public void m() {} }                   | public class T { public final void m() {} }             | "final void m()"
-      public class T {}                                       | public final class T {}                                 | "final class"
-      public class T {}                                       | public abstract class T {}                              | "abstract class"
-      public interface T {}                                   | public sealed interface T { record A() implements T {} }| "sealed interface"
-      public interface T {}                                   | public interface T { void m(); }                        | new abstract method
-      public interface T { default void m() {} }              | public interface T { void m(); }                        | "abstract void m()"
-      public interface T {}                                   | public interface T extends Runnable {}                  | new abstract method
-      public class T implements Cloneable {}                  | public class T {}                                       | extends Cloneable
-      public record T(int a) {}                               | public record T(int a, int b) { public T(int a) { this(a, 0); } } | record(int a)
-      public interface T { List<String> m(); }                | public interface T { List<Long> m(); }                  | List<String> m()
-      public class T<A> {}                                    | public class T<A extends Number> {}                     | class<A>
-      public interface T { void m(); }                        | public interface T { void m() throws Exception; }       | lost or changed: abstract void m()
-      public interface T { void m() throws Exception; }       | public interface T { void m(); }                        | throws Exception
-      public interface T { int MAX = 1; }                     | public interface T { int MAX = 2; }                     | MAX = 1
-      public enum T { A, B }                                  | public enum T { A }                                     | constant B
-      public enum T { A }                                     | public enum T { A, B }                                  | new case
-      public sealed interface T { record A() implements T {} }| public sealed interface T { record A() implements T {} record B() implements T {} } | new case
-      public interface T { String m(); }                      | public interface T extends TBase<String> {} interface TBase<A> { A m(); } | String m()
-      public class T { public R m() { return null; } public static class R { public int f; } } | public class T { public R m() { return null; } public static class R {} } | int f
-      public class T { public void m() {} }                   | public class T extends TBase {} class TBase { public void m() {} } | ok
-      public class T { protected void m() {} }                | public class T { public void m() {} public int n; }     | ok
-      public final class T {}                                 | public class T implements Cloneable {}                  | ok
-      public interface T { void m(); }                        | public interface T { default void m() {} default void n() {} } | ok
-      public interface T { void m(); }                        | public interface T { void m() throws IllegalStateException; } | ok
-      public class T { private int f; void m() {} }           | public class T {}                                       | ok
-      """
-          .lines()
-          .map(line -> Stream.of(line.split("\\|", -1)).map(String::strip).toList())
-          .toList();
+      PlantedBuild.table(
+          """
+          public class T {}                                       | class T {}                                              | no longer public
+          public class T { public static class N {} }             | public class T {}                                       | N is gone
+          public class T { public void m() {} }                   | public class T {}                                       | void m()
+          public class T { public void m(int a) {} }              | public class T { public void m(long a) {} }             | void m(int)
+          public class T { public void m(int... a) {} }           | public class T { public void m(int[] a) {} }            | void m(int...)
+          public class T { public Object f; }                     | public class T { public String f; }                     | Object f
+          public class T { public int f; }                        | public class T { public final int f = "".length(); }    | "final int f"
+          public class T {}                                       | public class T { public T(int a) {} }                   | new()
+          public class T { public void m() {} }                   | public class T { protected void m() {} }                | "protected void m()"
+          public class T { public void m() {} }                   | public class T { public static void m() {} }            | "static void m()"
+          public class T { public static void m() {} }            | public class T { public void m() {} }                   | to "void m()"
+          public class T { public void m() {} }                   | public class T { public final void m() {} }             | "final void m()"
+          public class T {}                                       | public final class T {}                                 | "final class"
+          public class T {}                                       | public abstract class T {}                              | "abstract class"
+          public interface T {}                                   | public sealed interface T { record A() implements T {} }| "sealed interface"
+          public interface T {}                                   | public interface T { void m(); }                        | new abstract method
+          public interface T { default void m() {} }              | public interface T { void m(); }                        | "abstract void m()"
+          public interface T {}                                   | public interface T extends Runnable {}                  | new abstract method
+          public class T implements Cloneable {}                  | public class T {}                                       | extends Cloneable
+          public record T(int a) {}                               | public record T(int a, int b) { public T(int a) { this(a, 0); } } | record(int a)
+          public interface T { List<String> m(); }                | public interface T { List<Long> m(); }                  | List<String> m()
+          public class T<A> {}                                    | public class T<A extends Number> {}                     | class<A>
+          public interface T { void m(); }                        | public interface T { void m() throws Exception; }       | lost or changed: abstract void m()
+          public interface T { void m() throws Exception; }       | public interface T { void m(); }                        | throws Exception
+          public interface T { int MAX = 1; }                     | public interface T { int MAX = 2; }                     | MAX = 1
+          public enum T { A, B }                                  | public enum T { A }                                     | constant B
+          public enum T { A }                                     | public enum T { A, B }                                  | new case
+          public enum T { A }                                     | /** A switch needs a default. */ public enum T { A, B } | new case
+          /** A switch needs a default. */ public class T { public enum N { A } } | public class T { public enum N { A, B } } | new case
+          /** A switch needs a default. */ public enum T { A }    | public enum T { A, B }                                  | ok
+          public sealed interface T { record A() implements T {} }| public sealed interface T { record A() implements T {} record B() implements T {} } | new case
+          public interface T { String m(); }                      | public interface T extends TBase<String> {} interface TBase<A> { A m(); } | String m()
+          public class T { public R m() { return null; } public static class R { public int f; } } | public class T { public R m() { return null; } public static class R {} } | int f
+          public class T { public void m() {} }                   | public class T extends TBase {} class TBase { public void m() {} } | ok
+          public class T { protected void m() {} }                | public class T { public void m() {} public int n; }     | ok
+          public final class T {}                                 | public class T implements Cloneable {}                  | ok
+          public interface T { void m(); }                        | public interface T { default void m() {} default void n() {} } | ok
+          public interface T { void m(); }                        | public interface T { void m() throws IllegalStateException; } | ok
+          public class T { private int f; void m() {} }           | public class T {}                                       | ok
+          """);
 
   @TempDir private static Path directory;
   private static Release release;
@@ -70,17 +68,9 @@ class CompatibilityTest {
 
   @BeforeAll
   static void compareTwoBuilds() throws IOException {
-    MavenModules before = build("before", change -> change.get(0));
-    List<String> names = changes().mapToObj(number -> "raft.T" + number).toList();
-    // Through the text, as with a real release.
-    release =
-        Release.empty()
-            .next(
-                "before",
-                ReleaseSignatures.reachableFrom(
-                        names, List.of(), before, SignatureReader.of(before))
-                    .differencesFrom(Release.empty()));
-    breaks = breaksIn(build("after", change -> change.get(1)));
+    PlantedBuild before = build("before", change -> change.get(0));
+    release = before.firstRelease();
+    breaks = breaksIn(build("after", change -> change.get(1)).modules());
   }
 
   static IntStream changes() {
@@ -130,6 +120,7 @@ class CompatibilityTest {
                   enum
                 type Same in core
                   class
+                growing Moved
                 """);
     Release second =
         Release.empty()
@@ -144,6 +135,8 @@ class CompatibilityTest {
                   enum
                 type Same in core
                   class
+                supported Grown
+                growing Grown
                 """);
 
     String differences = second.differencesFrom(first);
@@ -155,27 +148,11 @@ class CompatibilityTest {
   }
 
   private static List<String> breaksIn(MavenModules today) {
-    return new Compatibility(today, SignatureReader.of(today), type -> false).breaks(release);
+    return new Compatibility(today, SignatureReader.of(today)).breaks(release);
   }
 
-  private static MavenModules build(String name, Function<List<String>, String> source)
+  private static PlantedBuild build(String name, Function<List<String>, String> source)
       throws IOException {
-    var module =
-        new MavenModules.Module(
-            Files.createDirectory(directory.resolve(name)), "library", List.of(), List.of());
-    var arguments =
-        new ArrayList<>(List.of("-proc:none", "-cp", "", "-d", module.classes().toString()));
-    for (int i = 0; i < CHANGES.size(); i++) {
-      String text =
-          "package dev.swarmsim.raft; import java.util.List; "
-              + source.apply(CHANGES.get(i)).replaceAll("\\bT(Base)?\\b", "T%d$1".formatted(i));
-      arguments.add(
-          Files.writeString(module.directory().resolve("T%d.java".formatted(i)), text).toString());
-    }
-    assertEquals(
-        0,
-        ToolProvider.getSystemJavaCompiler()
-            .run(null, null, null, arguments.toArray(String[]::new)));
-    return new MavenModules(List.of(module));
+    return PlantedBuild.compile(directory.resolve(name), CHANGES.stream().map(source).toList());
   }
 }

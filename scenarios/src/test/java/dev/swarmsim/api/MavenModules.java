@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The modules of a checkout and their dependencies on each other, from its poms. */
 record MavenModules(List<MavenModules.Module> all) {
@@ -22,6 +23,22 @@ record MavenModules(List<MavenModules.Module> all) {
       Path directory, String artifact, List<String> formerNames, List<String> dependencies) {
     Path classes() {
       return directory.resolve("target/classes");
+    }
+
+    /** Returns the top-level types that it has compiled, whether public or not. */
+    List<String> types() throws IOException {
+      Path root = classes().resolve("dev/swarmsim");
+      if (!Files.exists(root)) {
+        return List.of();
+      }
+      String separator = root.getFileSystem().getSeparator();
+      try (Stream<Path> files = Files.walk(root)) {
+        return files
+            .map(file -> root.relativize(file).toString().replace(separator, "."))
+            .filter(name -> name.matches("[\\w.]+\\.class"))
+            .map(name -> name.replaceFirst("\\.class$", ""))
+            .toList();
+      }
     }
   }
 

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -16,9 +18,15 @@ import java.util.stream.Collectors;
  *
  * @param artifacts for each artifact, the artifacts that its users receive, including itself
  * @param types the promised types by name, nested ones included
+ * @param supported the top-level types that it supported; recorded since 0.5.0
+ * @param growing the enums and sealed types that it allowed to gain cases
  */
 record Release(
-    String name, SortedMap<String, List<String>> artifacts, SortedMap<String, Type> types) {
+    String name,
+    SortedMap<String, List<String>> artifacts,
+    SortedMap<String, Type> types,
+    SortedSet<String> supported,
+    SortedSet<String> growing) {
   /** Begins a line that the previous release has and this one lacks. */
   private static final String ABSENT = "- ";
 
@@ -26,7 +34,7 @@ record Release(
   record Type(String artifact, List<Signature> signatures) {}
 
   static Release empty() {
-    return new Release("", new TreeMap<>(), new TreeMap<>());
+    return new Release("", new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
   }
 
   /** Reads the releases of the directory {@code api}, oldest first. */
@@ -46,7 +54,13 @@ record Release(
 
   /** Returns the release that has the given differences from this one. */
   Release next(String nextName, String differences) {
-    var next = new Release(nextName, new TreeMap<>(artifacts), new TreeMap<>(types));
+    var next =
+        new Release(
+            nextName,
+            new TreeMap<>(artifacts),
+            new TreeMap<>(types),
+            new TreeSet<>(supported),
+            new TreeSet<>(growing));
     List<Signature> current = new ArrayList<>();
     for (String line : differences.lines().toList()) {
       List<String> words = List.of(line.split(" ", -1));
@@ -59,6 +73,12 @@ record Release(
         next.types.put(words.get(1), new Type(words.get(3), current));
       } else if (line.startsWith("artifact ")) {
         next.artifacts.put(words.get(1), words.subList(3, words.size()));
+      } else if (line.startsWith("supported ")) {
+        next.supported.add(words.get(1));
+      } else if (line.startsWith("growing ")) {
+        next.growing.add(words.get(1));
+      } else if (line.startsWith(ABSENT + "growing ")) {
+        next.growing.remove(words.get(2));
       } else if (line.startsWith(ABSENT + "type ")) {
         next.types.remove(words.get(2));
       } else if (line.startsWith(ABSENT + "artifact ")) {
@@ -91,6 +111,9 @@ record Release(
             text.append("type %s in %s\n%s".formatted(typeName, type.artifact(), changes));
           }
         });
+    text.append(lines("supported ", supported, previous.supported));
+    text.append(lines(ABSENT + "growing ", previous.growing, growing));
+    text.append(lines("growing ", growing, previous.growing));
     return text.toString();
   }
 

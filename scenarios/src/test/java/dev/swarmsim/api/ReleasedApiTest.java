@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +17,10 @@ import org.junit.jupiter.api.Test;
 /** Compares today's classes with the signatures in {@code api/released}. */
 class ReleasedApiTest {
   private static final Path ROOT = Path.of("..");
+  private static final Path API = ROOT.resolve("api");
+
+  /** The last release that promised new internal types, or new members of them. */
+  private static final String LAST_WITH_INTERNALS = "d5602ce";
 
   /**
    * Records that gained components between the first two releases. Neither shape can be restored
@@ -31,9 +35,8 @@ class ReleasedApiTest {
   @Test
   void everyReleasedSignatureStillHolds() throws IOException {
     MavenModules modules = MavenModules.of(ROOT);
-    var compatibility =
-        new Compatibility(modules, SignatureReader.of(modules), type -> mayGrow(type, modules));
-    List<Release> releases = Release.in(ROOT.resolve("api"));
+    var compatibility = new Compatibility(modules, SignatureReader.of(modules));
+    List<Release> releases = promises();
     var breaks = new ArrayList<String>();
 
     for (Release release : releases) {
@@ -52,35 +55,67 @@ class ReleasedApiTest {
 
   @Test
   void everyRecordedReleaseIsListed() throws IOException {
-    Path api = ROOT.resolve("api");
-    try (Stream<Path> files = Files.list(api.resolve("released"))) {
+    try (Stream<Path> files = Files.list(API.resolve("released"))) {
       assertEquals(
           files.sorted().toList(),
-          Release.in(api).stream()
-              .map(release -> Release.file(api, release.name()))
+          Release.in(API).stream()
+              .map(release -> Release.file(API, release.name()))
               .sorted()
               .toList());
     }
   }
 
-  /** Protobuf's enums grow by its own rules; other types must say so in their Javadoc. */
-  private static boolean mayGrow(String type, MavenModules modules) {
-    var declared =
-        Pattern.compile(
-            "needs a default((?!\\*/).)*\\*/[^{;]*(enum|interface|class) %s\\b"
-                .formatted(type.substring(type.lastIndexOf('.') + 1)));
-    return modules
-        .source(type)
-        .map(source -> declared.matcher(oneLine(source)).find())
-        .orElse(true);
+  @Test
+  void noLaterReleaseBindsMoreOfTheInternalTypes() throws IOException {
+    List<Release> releases = Release.in(API);
+    Release limit = named(LAST_WITH_INTERNALS, releases);
+    Release next = NextRelease.of(ROOT, API).release();
+    var later = new ArrayList<>(releases.subList(releases.indexOf(limit) + 1, releases.size()));
+    later.add(next);
+
+    for (Release release : later) {
+      var supported = new SupportedTypes(release.supported());
+      List<String> grown =
+          release.types().keySet().stream()
+              .filter(type -> !supported.contains(type))
+              .filter(type -> !release.types().get(type).equals(limit.types().get(type)))
+              .toList();
+
+      assertEquals(List.of(), grown, release.name() + " promises more of these internal types");
+    }
   }
 
-  /** Returns a source file without line breaks, and without the stars that begin comment lines. */
-  static String oneLine(Path source) {
-    try {
-      return Files.readString(source).replaceAll("\\s*\n\\s*(\\*(?!/) ?)?", " ");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  /** Returns the releases, with the growth that can no longer be undone. */
+  private static List<Release> promises() throws IOException {
+    List<Release> releases = Release.in(API);
+    // The first two releases are older than the rule, so the Javadoc of the third speaks for them.
+    // That also lets two types grow which only the second has promised.
+    for (Release first : releases.subList(0, 2)) {
+      first.growing().addAll(releases.get(2).growing());
+      first
+          .growing()
+          .addAll(List.of("server.session.SessionLine", "simulator.lesson.LessonAction"));
     }
+    addCasesOfNextRelease(releases, "078c7a8", "simulator.scenario.Action.Command");
+    addCasesOfNextRelease(releases, "38a71d5", "simulator.cluster.reason.FactReason.Kind");
+    return releases;
+  }
+
+  /**
+   * Accepts the cases that a type gained without a release's permission. The next release has
+   * promised them, so they cannot be removed. Any further case still breaks the promise.
+   */
+  private static void addCasesOfNextRelease(List<Release> releases, String name, String type) {
+    Release release = named(name, releases);
+    Release.Type promised = release.types().get(type);
+    var signatures = new LinkedHashSet<>(promised.signatures());
+    releases.get(releases.indexOf(release) + 1).types().get(type).signatures().stream()
+        .filter(Signature::isCase)
+        .forEach(signatures::add);
+    release.types().put(type, new Release.Type(promised.artifact(), List.copyOf(signatures)));
+  }
+
+  private static Release named(String name, List<Release> releases) {
+    return releases.stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
   }
 }

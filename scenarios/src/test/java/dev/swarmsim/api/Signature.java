@@ -25,6 +25,11 @@ record Signature(List<String> modifiers, String text) {
     return modifiers.contains(modifier);
   }
 
+  /** Returns whether it is a constant of an enum, or a subtype that a sealed type permits. */
+  boolean isCase() {
+    return text.matches("(constant|permits) .*");
+  }
+
   @Override
   public String toString() {
     var words = new ArrayList<>(modifiers);

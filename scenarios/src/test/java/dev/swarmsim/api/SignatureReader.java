@@ -39,7 +39,7 @@ final class SignatureReader {
   private static final String ROOT = "dev.swarmsim.";
   private static final Pattern OUR_TYPE =
       Pattern.compile(
-          "(?<![\\w.\"])(?:raft|scheduler|simulator|server|cli|testkit)(?:\\.[a-z]\\w*)*(?:\\.[A-Z]\\w*)+");
+          "(?<![\\w.\"])(?:raft|scheduler|kubernetes|simulator|server|cli|testkit)(?:\\.[a-z]\\w*)*(?:\\.[A-Z]\\w*)+");
   private static final Pattern PROTOBUF_FIELD =
       Pattern.compile(
           "(?!.*(OrBuilder|ForType|SerializedSize|ValueDescriptor|ByteString get\\w+Bytes\\())(.*"
@@ -81,6 +81,17 @@ final class SignatureReader {
     return (ROOT + topLevel(type)).replace('.', '/');
   }
 
+  /** Returns the name of a type, or of the type that declares a member. */
+  static String typeOf(Element element) {
+    return element instanceof TypeElement type
+        ? text(type.getQualifiedName())
+        : typeOf(element.getEnclosingElement());
+  }
+
+  static boolean isOurs(Element type) {
+    return type.toString().startsWith(ROOT);
+  }
+
   /** Returns our types that occur in a signature. */
   static List<String> typesIn(Signature signature) {
     return OUR_TYPE.matcher(signature.text()).results().map(match -> match.group()).toList();
@@ -94,9 +105,29 @@ final class SignatureReader {
     return accessible(name).map(this::signatures);
   }
 
+  boolean isPublic(String name) {
+    return accessible(name).isPresent();
+  }
+
+  /** Returns the compiler's view of an accessible type. */
+  TypeElement element(String name) {
+    return accessible(name).orElseThrow();
+  }
+
+  /** Returns the member that a signature describes; empty for the other lines of a type. */
+  Optional<Element> member(String name, Signature signature) {
+    TypeElement type = element(name);
+    for (Element member : elements.getAllMembers(type)) {
+      if (isListed(member, type) && signature(type, member).equals(signature)) {
+        return Optional.of(member);
+      }
+    }
+    return Optional.empty();
+  }
+
   /** Returns the accessible types that are declared directly inside a type. */
   List<String> nestedIn(String name) {
-    TypeElement type = accessible(name).orElseThrow();
+    TypeElement type = element(name);
     return ElementFilter.typesIn(type.getEnclosedElements()).stream()
         .filter(
             nested ->
@@ -116,7 +147,7 @@ final class SignatureReader {
     boolean protobuf = isProtobuf(type);
     for (Element member : elements.getAllMembers(type)) {
       if (isListed(member, type)) {
-        Signature signature = member(type, member);
+        Signature signature = signature(type, member);
         if (!protobuf || PROTOBUF_FIELD.matcher(signature.text()).matches()) {
           // A method can be inherited twice, with and without a body.
           sorted.merge(
@@ -164,7 +195,7 @@ final class SignatureReader {
     return new Signature(modifiers, kind + typeParameters(type) + components);
   }
 
-  private Signature member(TypeElement type, Element member) {
+  private Signature signature(TypeElement type, Element member) {
     if (member.getKind() == ElementKind.ENUM_CONSTANT) {
       return new Signature(List.of(), "constant " + member.getSimpleName());
     }
@@ -236,7 +267,7 @@ final class SignatureReader {
             && type.getModifiers().contains(Modifier.ABSTRACT);
     return isAccessible(member)
         && (member instanceof ExecutableElement || member.getKind().isField())
-        && (owner.getQualifiedName().toString().startsWith(ROOT) || mustBeImplemented)
+        && (isOurs(owner) || mustBeImplemented)
         && (owner.equals(type) || !notInherited)
         && !member.toString().matches("toString\\(\\)|hashCode\\(\\)|equals\\(java.lang.Object\\)")
         && !(type.getKind() == ElementKind.ENUM

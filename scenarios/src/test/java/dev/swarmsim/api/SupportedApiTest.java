@@ -36,14 +36,12 @@ class SupportedApiTest {
   private static MavenModules modules;
   private static SignatureReader reader;
   private static SupportedTypes supported;
-  private static List<Release> releases;
 
   @BeforeAll
   static void read() throws IOException {
     modules = MavenModules.of(ROOT);
     reader = SignatureReader.of(modules);
     supported = SupportedTypes.of(ROOT, modules);
-    releases = Release.in(ROOT.resolve("api"));
   }
 
   @Test
@@ -55,24 +53,8 @@ class SupportedApiTest {
   }
 
   @Test
-  void newSupportedSignaturesNameNoInternalType() {
-    var leaks = new ArrayList<String>();
-    supportedSignatures()
-        .forEach(
-            (type, signatures) -> {
-              for (Signature signature : signatures) {
-                if (!SignatureReader.typesIn(signature).stream().allMatch(supported::contains)
-                    && !isReleased(type, signature)
-                    && !isInternal(type, signature)) {
-                  leaks.add(type + ": " + signature);
-                }
-              }
-            });
-
-    assertNone(
-        "add the internal type to api/supported.txt, or add to the member's Javadoc: "
-            + InternalMembers.MARK,
-        leaks);
+  void nextReleaseWouldBindNoFurtherInternalType() throws IOException {
+    assertNone("see api/README.md", NextRelease.of(ROOT, ROOT.resolve("api")).problems());
   }
 
   @Test
@@ -91,7 +73,7 @@ class SupportedApiTest {
                       .toString()
                       .replace(file.getFileSystem().getSeparator(), "."),
                   module);
-          if (!ReleasedApiTest.oneLine(file).contains(paragraph + " */")) {
+          if (!oneLine(file).contains(paragraph + " */")) {
             wrong.add(ROOT.relativize(file) + " must end with: " + paragraph);
           }
         }
@@ -145,18 +127,9 @@ class SupportedApiTest {
     return all;
   }
 
-  private static boolean isReleased(String type, Signature signature) {
-    return releases.stream()
-        .flatMap(release -> Stream.ofNullable(release.types().get(type)))
-        .flatMap(released -> released.signatures().stream())
-        .anyMatch(released -> released.text().equals(signature.text()));
-  }
-
-  private static boolean isInternal(String type, Signature signature) {
-    return modules
-        .source(type)
-        .filter(source -> InternalMembers.in(ReleasedApiTest.oneLine(source), type, signature))
-        .isPresent();
+  /** Returns a source file without line breaks, and without the stars that begin comment lines. */
+  private static String oneLine(Path source) throws IOException {
+    return Files.readString(source).replaceAll("\\s*\n\\s*(\\*(?!/) ?)?", " ");
   }
 
   private static String paragraphFor(String packageName, MavenModules.Module module)
@@ -168,10 +141,10 @@ class SupportedApiTest {
             .map(name -> "{@code " + name.substring(packageName.length() + 1) + "}")
             .toList();
     if (names.isEmpty()) {
-      return InternalMembers.MARK;
+      return NextRelease.INTERNAL;
     }
     boolean whole =
-        ReleaseSignatures.typesOf(module).stream()
+        module.types().stream()
             .filter(inPackage.asMatchPredicate())
             .allMatch(
                 type ->

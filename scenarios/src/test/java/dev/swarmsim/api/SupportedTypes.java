@@ -38,11 +38,11 @@ record SupportedTypes(SortedSet<String> names) {
     SignatureReader reader = SignatureReader.of(modules);
     var types = new TreeSet<String>();
     for (MavenModules.Module module : modules.all()) {
-      types.addAll(ReleaseSignatures.typesOf(module));
+      types.addAll(module.types());
     }
     return types.stream()
         .filter(type -> type.matches(packageName + "\\.\\w+") && !type.endsWith("OrBuilder"))
-        .filter(type -> reader.signatures(type).isPresent())
+        .filter(reader::isPublic)
         .toList();
   }
 }

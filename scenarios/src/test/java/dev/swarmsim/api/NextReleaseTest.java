@@ -1,0 +1,144 @@
+package dev.swarmsim.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Plants one change in each of many small types, and records the changed build as a release. */
+class NextReleaseTest {
+  /**
+   * The types before and after, and what the change leads to: new promises, "nothing", or "leak". A
+   * type {@code I} on the left was promised by the earlier release. MARK is the Javadoc of an
+   * internal member.
+   */
+  private static final List<List<String>> CHANGES =
+      PlantedBuild.table(
+          """
+          public class T {}                                | public class T { public void m() {} }                                          | void m()
+          public class T {}                                | public class T { public interface N {} }                                       | interface
+          public class T {}                                | public class T { MARK public void m() {} MARK public int f; MARK public T(int a) {} public T() {} } | nothing
+          public class T {}                                | public class T { MARK public <A> void m(List<List<A>> a, java.io.File... b) {} } | nothing
+          public class T {}                                | public class T { MARK public interface N { interface Deep {} } }               | nothing
+          public class T {}                                | public class T { MARK public void m(I a) {} public void m(int a) {} } ++ public class I {} | void m(int)
+          public class T { public void m() {} }            | public class T { MARK public void m() {} }                                     | nothing
+          public class T {}                                | public class T extends TBase {} class TBase { public void m() {} }             | void m()
+          public class T {} ++ public class I {}           | public class T {} ++ public class I { public void m() {} public interface N {} } | nothing
+          public class T {} ++ public enum I { A }         | public class T {} ++ /** A switch needs a default. */ public enum I { A }      | nothing
+          public class T extends I {} ++ public class I {} | public class T extends I {} ++ public class I { public void m() {} }           | nothing
+          public class T { public I f; } ++ public class I {} | public class T { public I f; } ++ public class I { public int g; }          | nothing
+          public class T {}                                | public class T { public List<I> f; } ++ public class I {}                      | leak
+          public class T {} ++ public class I {}           | public class T { public I f; } ++ public class I {}                            | leak
+          public class T {}                                | public class T extends I {} ++ public class I {}                               | leak
+          public class T {}                                | public class T { public N f; MARK public interface N {} }                      | leak
+          public class T {}                                | public class T { MARK public void m(I a, int b) {} public void m(I a) {} } ++ public class I {} | leak
+          public class T {}                                | public class T { public interface N { MARK void m(I a); } } ++ public class I {} | leak
+          """
+              .replace("MARK", "/** " + NextRelease.INTERNAL + " */"));
+
+  private static final int WITH_PROMISED_INTERNAL = 8;
+  private static final int WITH_NEW_INTERNAL = 5;
+
+  @TempDir private static Path directory;
+  private static Release earlier;
+  private static PlantedBuild after;
+  private static NextRelease next;
+
+  @BeforeAll
+  static void recordTwoBuilds() throws IOException {
+    PlantedBuild before = build("before", 0);
+    SignatureReader reader = SignatureReader.of(before.modules());
+    earlier = before.firstRelease();
+    for (String type : before.modules().all().getFirst().types()) {
+      reader
+          .signatures(type)
+          .ifPresent(all -> earlier.types().put(type, new Release.Type("library", all)));
+    }
+    after = build("after", 1);
+    next = new NextRelease(after.modules(), after.supported(), List.of(), List.of(earlier));
+  }
+
+  private static PlantedBuild build(String name, int column) throws IOException {
+    return PlantedBuild.compile(
+        directory.resolve(name), CHANGES.stream().map(change -> change.get(column)).toList());
+  }
+
+  static IntStream changes() {
+    return IntStream.range(0, CHANGES.size());
+  }
+
+  @ParameterizedTest
+  @MethodSource("changes")
+  void releasePromisesOnlyWhatIsSupported(int number) {
+    String own = "raft\\.[TI]%d\\b.*".formatted(number);
+    var lines = new ArrayList<String>();
+    boolean isOwn = false;
+    for (String line : next.release().differencesFrom(earlier).lines().toList()) {
+      if (!line.startsWith("  ")) {
+        isOwn = line.matches("(- )?\\w+ " + own);
+      }
+      if (isOwn && !line.startsWith("type ")) {
+        lines.add(line.strip());
+      }
+    }
+    boolean leaks = next.problems().stream().anyMatch(problem -> problem.matches(own));
+
+    String found = leaks ? "leak" : lines.isEmpty() ? "nothing" : String.join(", ", lines);
+    assertEquals(CHANGES.get(number).get(2), found, CHANGES.get(number).toString());
+  }
+
+  @Test
+  void manualMayNameAnInternalTypeOnlyIfItIsPromisedAlready() {
+    String promised = "raft.I" + WITH_PROMISED_INTERNAL;
+    String fresh = "raft.I" + WITH_NEW_INTERNAL;
+
+    List<String> problems = addedProblems(after.supported(), "raft.T0", promised, fresh);
+
+    assertEquals(1, problems.size(), problems.toString());
+    assertTrue(problems.getFirst().startsWith("the manual names the internal type " + fresh));
+  }
+
+  @Test
+  void supportedTypeCannotBecomeInternal() {
+    var fewer = new TreeSet<>(after.supported().names());
+    fewer.remove("raft.T0");
+
+    assertEquals(
+        List.of("raft.T0 was released as supported; keep it in api/supported.txt"),
+        addedProblems(new SupportedTypes(fewer)));
+  }
+
+  @Test
+  void internalTypeThatBecomesSupportedIsPromisedWhole() {
+    String type = "raft.I" + WITH_PROMISED_INTERNAL;
+    var more = new TreeSet<>(after.supported().names());
+    more.add(type);
+
+    Release release =
+        new NextRelease(after.modules(), new SupportedTypes(more), List.of(), List.of(earlier))
+            .release();
+
+    assertFalse(earlier.types().get(type).toString().contains("void m()"));
+    assertTrue(release.types().get(type).toString().contains("void m()"));
+  }
+
+  private static List<String> addedProblems(SupportedTypes supported, String... inManual) {
+    var problems =
+        new ArrayList<>(
+            new NextRelease(after.modules(), supported, List.of(inManual), List.of(earlier))
+                .problems());
+    problems.removeAll(next.problems());
+    return problems;
+  }
+}
