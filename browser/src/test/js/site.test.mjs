@@ -28,6 +28,9 @@ async function command(line, output = line) {
   await find("#output", output);
 }
 
+/** Returns the text of a file that an earlier release wrote. @param {string} name */
+const released = name => readFileSync(new URL(`../../../../cli/src/test/resources/stored/${name}`, import.meta.url), "utf8").trim();
+
 /** Waits until the browser has stored a text. @type {(key: string, text: string) => Promise<void>} */
 const stored = (key, text) => browser.until((key, text) => globalThis.localStorage.getItem(`swarmsim ${key}`)?.includes(text), key, text);
 
@@ -219,12 +222,44 @@ test("a page never runs the modules of another version, and the stored copy stan
 });
 
 test("a link that 38a71d5 shared still shows its lost quorum", async () => {
-  const link = readFileSync(new URL("../../../../cli/src/test/resources/stored/38a71d5/link.txt", import.meta.url), "utf8").trim();
-  await browser.go(`${site.url}live.html#${link}`);
+  await browser.go(`${site.url}live.html#${released("38a71d5/link.txt")}`);
   // A later version may have another trace. The banner has this word in both cases.
   await find("#link-banner", "shared");
   await find(".stage-room", "candidate");
   await find(".stage-sentence", "1 of 3 managers");
+});
+
+test("an exercise that d5602ce handed out can still be solved", async t => {
+  const own = await serve(files);
+  t.after(own.close);
+  await browser.go(`${own.url}live.html${released("d5602ce/exercise.txt")}`);
+  await find("#task", "1 of 3 goals met");
+  await click("#hint");
+  await find("#task", "says why a task waits");
+  await command("docker node update --availability active w2");
+  await find("#task", "w2 was drained");
+});
+
+test("answers that were handed in with d5602ce show their lines and their result", async () => {
+  const [right, wrong] = released("d5602ce/answers.csv").match(/#.*/g);
+  await browser.go(`${site.url}live.html${right}`);
+  await find("#task", "Solved");
+  await find("#output", "no suitable node");
+
+  await browser.go(`${site.url}live.html${wrong}`);
+  await find("#output", "docker service scale -d shop=0");
+  await find('#task [data-state="lost"]', "The shop never closes");
+
+  await browser.go(`${site.url}live.html${released("d5602ce/shipped/repair-lost-managers.txt")}`);
+  await find("#task", "Solved");
+  assert.doesNotMatch(await run(() => document.body.textContent), /is not this site's exercise/);
+});
+
+test("the result of a lesson from d5602ce shows its guesses", async () => {
+  await browser.go(`${site.url}quorum-loss.html${released("d5602ce/lesson-result.txt")}`);
+  await find("#result-dialog", "The result of Student 1");
+  await find("#result-dialog", "2 of 5 first guesses right");
+  await find("#result-dialog", "Guessed wrong: Still 7");
 });
 
 test("Kubernetes runs from a link, takes commands, and goes back in time", async () => {

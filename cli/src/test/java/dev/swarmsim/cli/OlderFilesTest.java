@@ -442,6 +442,37 @@ class OlderFilesTest {
 
   @ParameterizedTest
   @CsvSource({
+    "password:, password:, 0, No changes",
+    // The definition has this default.
+    "password:, 'weight: 1, password:', 0, No changes",
+    "a private, a new, 6, ~ password:",
+    "[get], [list], 7, ~ role default/reader"
+  })
+  void clusterFileStillKnowsItsCustomResourcesAndRoles(
+      String old, String changed, int exitCode, String text) throws IOException {
+    Path manifests = directory.resolve("d5602ce/manifests.yaml");
+    assertTrue(Files.readString(manifests).contains(old));
+    Files.writeString(manifests, Files.readString(manifests).replace(old, changed));
+
+    var result =
+        shell.type(
+            "plan", "--on", at("d5602ce/custom.cluster"), "--runs=1", "-f", manifests.toString());
+
+    assertEquals(exitCode, result.exitCode(), result.out() + result.err());
+    assertTrue(result.out().contains(text), result.out());
+  }
+
+  @Test
+  void clusterFileStillKnowsTheServiceOfItsCustomResource() {
+    String file = at("d5602ce/custom.cluster");
+
+    var result = shell.type("plan", "--on", file, "--", "kubectl", "delete", "service", "web");
+
+    assertTrue(result.out().contains("route default/shop may fail"), result.out() + result.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "safe FILE w2 --to drain, the budget default/db",
     "reboots FILE, the budget default/db",
     "survive FILE, losing w2 leaves default/db 0/1",

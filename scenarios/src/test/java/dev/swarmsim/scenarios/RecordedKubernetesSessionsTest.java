@@ -109,6 +109,26 @@ class RecordedKubernetesSessionsTest {
   }
 
   @Test
+  void linesOfTheTerminalKeepTheirObjectsAndFiles() throws Exception {
+    resume("d5602ce", "terminal");
+
+    assertEquals(
+        List.of("edited", "kube-root-ca.crt", "last", "settings"), names(CORE + "configmaps"));
+    assertEquals("green", get(CORE + "configmaps/settings").text("data.colour"));
+    assertEquals("vi", get(CORE + "configmaps/edited").text("data.by"));
+    assertEquals(2, get(DEPLOYMENTS + "web").number("status.availableReplicas"));
+    assertEquals("/root/work green\nedited.yaml\n", typed("cp1", "echo $PWD $colour; ls"));
+    assertEquals("configmap/last\n", typed("cp1", "k get configmap last -o name"));
+    assertEquals("kube-scheduler.yaml\n", typed("cp3", "ls /root; pgrep kube-scheduler"));
+    assertEquals(
+        "1\n",
+        typed(
+            "cp2",
+            "cat /etc/kubernetes/manifests/* | grep -c bind-adress; pgrep -f"
+                + " kube-controller-manager"));
+  }
+
+  @Test
   void helmReleaseIsAtItsSecondRevision() throws Exception {
     resume("078c7a8", "release");
 
@@ -348,15 +368,22 @@ class RecordedKubernetesSessionsTest {
   }
 
   private Tree get(String path) {
-    CompletableFuture<HttpResponse> pending =
-        world
-            .endpoint("kube-apiserver cp1")
-            .handle(new HttpRequest("GET", path, Map.of(), Map.of(), ""));
+    return send("kube-apiserver cp1", new HttpRequest("GET", path, Map.of(), Map.of(), ""));
+  }
+
+  /** Returns what a line of the terminal prints. */
+  private String typed(String machine, String line) {
+    Map<String, List<String>> query = Map.of("on", List.of(machine));
+    return send("control", new HttpRequest("POST", "/shell", query, Map.of(), line)).text("out");
+  }
+
+  private Tree send(String endpoint, HttpRequest request) {
+    CompletableFuture<HttpResponse> pending = world.endpoint(endpoint).handle(request);
     long deadline = world.cluster().nowNanos() + TimeUnit.MINUTES.toNanos(1);
     while (!pending.isDone() && world.cluster().nowNanos() < deadline) {
       world.cluster().runTo(world.cluster().nextNanos());
     }
-    assertTrue(pending.isDone(), "no response for " + path);
+    assertTrue(pending.isDone(), "no response for " + request.path());
     var response = (HttpResponse.Complete) pending.join();
     assertEquals(200, response.status(), response.body());
     return object(response.body());
