@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.swarmsim.kubernetes.etcd.RevisionStore;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpServer;
@@ -47,11 +48,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the built-in kubectl with kubectl 1.34 on one cluster. Its clock is paused, and advances
- * only while a request waits.
+ * only while a request waits. With {@code -Dswarmsim.record-kubectl=true}, it also writes each
+ * {@link KubectlRecording}.
  */
 @Tag("slow")
 class RealKubectlTest {
-  private static final Path FILES = Path.of("src/test/resources/kubectl").toAbsolutePath();
+  private static final Path FILES =
+      Path.of("../simulator/kubectl/src/test/resources/kubectl").toAbsolutePath().normalize();
   private static final String AGE = "<invalid>|\\b\\d+[smhdy](\\d+[smhd])?\\b";
 
   @TempDir private Path home;
@@ -60,6 +63,7 @@ class RealKubectlTest {
   private SimStage stage;
   private LiveWorld world;
   private ScenarioSpec scenario;
+  private KubectlRecording recording;
 
   @BeforeEach
   void serve() throws IOException, InterruptedException, ScenarioException {
@@ -104,43 +108,39 @@ class RealKubectlTest {
     ours("apply -f shop");
     // From now on each age has two digits, so the columns keep their widths.
     world.skip(11 * Times.MINUTE).join();
-    for (String line : Files.readAllLines(FILES.resolve("reads.txt"))) {
-      compare(line, real(line), ours(line));
-    }
-    assertAll(comparisons);
+    compareLines("reads", true);
   }
 
   @Test
   void descriptionsTemplatesAndWaitsPrintTheSame() throws IOException, InterruptedException {
     ours("apply -f shop -f more");
     world.skip(11 * Times.MINUTE).join();
-    for (String line : Files.readAllLines(FILES.resolve("kinds.txt"))) {
-      compare(line, real(line), ours(line));
-    }
-    assertAll(comparisons);
+    compareLines("kinds", true);
   }
 
   @Test
   void writesHaveTheSameEffects() throws IOException, InterruptedException {
     ours("create namespace real");
     ours("create namespace ours");
-    for (String line : Files.readAllLines(FILES.resolve("writes.txt"))) {
+    startRecording(true);
+    for (String line : lines("writes")) {
       world.skip(Times.MINUTE).join();
       compare(
           line, real("-n real " + line).replaceAll("\\breal\\b", "ours"), ours("-n ours " + line));
     }
-    assertAll(comparisons);
+    finishComparison("writes");
   }
 
   @Test
   void changesOfNodesPrintTheSame() throws IOException, InterruptedException {
-    List<String> lines = Files.readAllLines(FILES.resolve("nodes.txt"));
+    List<String> lines = lines("nodes");
     // The lines leave the cluster as they found it.
     List<String> printed = lines.stream().map(this::ours).toList();
+    startRecording(true);
     for (int i = 0; i < lines.size(); i++) {
       compare(lines.get(i), real(lines.get(i)), printed.get(i));
     }
-    assertAll(comparisons);
+    finishComparison("nodes");
   }
 
   @Test
@@ -148,16 +148,31 @@ class RealKubectlTest {
       throws IOException, InterruptedException, ScenarioException {
     Step crash = Orchestrators.parser().step(scenario.cluster(), "{crash: [m2, m3]}", "crash", 0);
     world.enter(same -> stage.actStrictly(crash)).join();
-    for (String line :
-        List.of(
-            "create deployment web --image nginx",
-            "run web --image nginx",
-            "create -f pinned.yaml",
-            "get pods",
-            "apply -f pinned.yaml",
-            "cordon w1")) {
+    compareLines("no-quorum", false);
+  }
+
+  private static List<String> lines(String name) throws IOException {
+    return Files.readAllLines(FILES.resolve(name + ".txt"));
+  }
+
+  private void compareLines(String name, boolean quorum) throws IOException, InterruptedException {
+    startRecording(quorum);
+    for (String line : lines(name)) {
       compare(line, real(line), ours(line));
     }
+    finishComparison(name);
+  }
+
+  private void startRecording(boolean quorum) {
+    recording = world.enter(same -> new KubectlRecording(stage.nowNanos(), quorum, store())).join();
+  }
+
+  private RevisionStore store() {
+    return KubeCluster.of(stage.cluster()).software().node("cp1").etcd().orElseThrow().store();
+  }
+
+  private void finishComparison(String name) {
+    comparisons.add(() -> recording.finish(FILES.resolve("recorded"), name));
     assertAll(comparisons);
   }
 
@@ -225,10 +240,13 @@ class RealKubectlTest {
         world.skip(Times.SECOND).join();
       }
     }
-    return printed(
-        process.exitValue(),
-        Files.readString(home.resolve("out")),
-        Files.readString(home.resolve("err")));
+    String printed =
+        printed(
+            process.exitValue(),
+            Files.readString(home.resolve("out")),
+            Files.readString(home.resolve("err")));
+    recording.add(line, printed);
+    return printed;
   }
 
   private static String printed(int exitCode, String stdout, String stderr) {

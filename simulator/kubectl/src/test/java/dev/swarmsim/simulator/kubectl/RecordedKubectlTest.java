@@ -1,0 +1,59 @@
+package dev.swarmsim.simulator.kubectl;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Compares the built-in kubectl with what kubectl 1.34 printed for the same lines and the same
+ * objects. {@code RealKubectlTest}, in the module {@code server}, writes the recordings.
+ */
+class RecordedKubectlTest {
+  private static final Path FILES = Path.of("src/test/resources/kubectl");
+  private static final String AGE = "<invalid>|\\b\\d+[smhdy](\\d+[smhd])?\\b";
+
+  @ParameterizedTest
+  @ValueSource(strings = {"reads", "kinds", "writes", "nodes", "no-quorum"})
+  void eachLinePrintsWhatTheRealKubectlDid(String name) throws IOException, ScenarioException {
+    var cluster = new StoredCluster(FILES.resolve("recorded/" + name + ".jsonl"), FILES);
+    String[] commands =
+        Files.readString(FILES.resolve("recorded/" + name + ".txt")).split("(?m)^\\$ kubectl ", -1);
+    var comparisons = new ArrayList<Executable>();
+
+    for (int i = 1; i < commands.length; i++) {
+      String[] real = commands[i].split("\n", 2);
+      CommandClient.Result result = cluster.run(real[0]);
+      String ours =
+          "%s[stderr]\n%s[exit %d]".formatted(result.stdout(), result.stderr(), result.exitCode());
+      comparisons.add(() -> assertEquals(masked(real[1]), masked(ours), "kubectl " + real[0]));
+    }
+
+    assertFalse(comparisons.isEmpty());
+    assertAll(comparisons);
+  }
+
+  /** The real kubectl took ages from the real clock, which also set the widths of their tables. */
+  private static String masked(String output) {
+    return output
+        .lines()
+        .map(line -> isRowOfEvents(line) ? line.replaceAll(" +", " ") : line)
+        .map(line -> line.replaceAll(AGE, "AGE"))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static boolean isRowOfEvents(String line) {
+    return line.matches("  (Type .* Age|---- +------ +----|Normal|Warning) .*")
+        || line.matches(".* (Normal|Warning) +\\w+ +\\w+/.*");
+  }
+}
