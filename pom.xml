@@ -799,14 +799,14 @@
       </properties>
     </profile>
     <profile>
-      <!-- For scripts/precommit: a module that did not change runs only its rules for the whole tree. -->
-      <id>unchanged</id>
+      <!-- For scripts/precommit: a module that neither changed nor tests a changed one runs only its rules for the whole tree. -->
+      <id>untested</id>
       <activation>
         <property>
           <name>swarmsim.precommit</name>
         </property>
         <file>
-          <missing>${basedir}/target/changed</missing>
+          <missing>${basedir}/target/tested</missing>
         </file>
       </activation>
       <properties>
