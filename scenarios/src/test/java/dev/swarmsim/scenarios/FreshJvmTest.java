@@ -90,6 +90,13 @@ class FreshJvmTest {
   }
 
   @Test
+  void exerciseHasTheSameTraceInAFreshJvm() {
+    List<String> exercise = List.of("repair-dead-managers-count.yaml");
+
+    assertEquals(here(exercise, SEED), fresh(thisJdk(), List.of(), "direct", exercise));
+  }
+
+  @Test
   void anotherSeedGivesAnotherTrace() {
     List<String> other = here(TWO_SCENARIOS, SEED + 1);
 

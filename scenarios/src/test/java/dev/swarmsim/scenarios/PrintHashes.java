@@ -11,10 +11,9 @@ import java.util.Locale;
 
 /**
  * Runs scenarios and prints a trace hash for each: a program for tests that need a fresh JVM, and
- * for {@code scripts/trace-hashes}, which runs this file with the jar of any checkout. So it uses
- * nothing but the simulator.
+ * for {@code scripts/trace-hashes}, which runs this file with the jar of any checkout from 0.3.0
+ * on. So it uses nothing but the supported API.
  */
-@SuppressWarnings("deprecation") // It also runs with the jars of older checkouts.
 final class PrintHashes {
   private PrintHashes() {}
 
@@ -30,9 +29,8 @@ final class PrintHashes {
   static String hash(Path file, long seed, NetworkModel.Wire wire) {
     try {
       return ScenarioRunner.run(
-              ScenarioRunner.reader().read(file),
-              RunOptions.DEFAULT.withSeed(seed).withWire(wire),
-              line -> {})
+              ScenarioRunner.reader().readSpec(file),
+              RunOptions.DEFAULT.withSeed(seed).withWire(wire))
           .traceHash();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
