@@ -67,10 +67,12 @@ class RealKubectlTest {
 
   @BeforeEach
   void serve() throws IOException, InterruptedException, ScenarioException {
-    assumeTrue(
+    boolean installed =
         new ProcessBuilder("sh", "-c", "kubectl version --client | grep -q v1.34").start().waitFor()
-            == 0,
-        "kubectl 1.34 is not installed");
+            == 0;
+    assertTrue(
+        installed || !KubectlRecording.REQUESTED, "recording needs kubectl 1.34 on the PATH");
+    assumeTrue(installed, "kubectl 1.34 is not installed");
     scenario =
         Orchestrators.parser()
             .read("kube.yaml", "{scenario: 1, name: kube, cluster: {managers: 3, workers: 2}}");
@@ -171,8 +173,8 @@ class RealKubectlTest {
     return KubeCluster.of(stage.cluster()).software().node("cp1").etcd().orElseThrow().store();
   }
 
-  private void finishComparison(String name) {
-    comparisons.add(() -> recording.finish(FILES.resolve("recorded"), name));
+  private void finishComparison(String name) throws IOException {
+    recording.writeIfRequested(FILES.resolve("recorded"), name);
     assertAll(comparisons);
   }
 

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.kubectl;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -22,6 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecordedKubectlTest {
   private static final Path FILES = Path.of("src/test/resources/kubectl");
   private static final String AGE = "<invalid>|\\b\\d+[smhdy](\\d+[smhd])?\\b";
+  private static final String RECORD_AGAIN =
+      "the list differs from its recording; with kubectl 1.34 on the PATH, run"
+          + " scripts/test server RealKubectlTest -Dswarmsim.record-kubectl=true";
 
   @ParameterizedTest
   @ValueSource(strings = {"reads", "kinds", "writes", "nodes", "no-quorum"})
@@ -29,18 +32,25 @@ class RecordedKubectlTest {
     var cluster = new StoredCluster(FILES.resolve("recorded/" + name + ".jsonl"), FILES);
     String[] commands =
         Files.readString(FILES.resolve("recorded/" + name + ".txt")).split("(?m)^\\$ kubectl ", -1);
+    var lines = new ArrayList<String>();
     var comparisons = new ArrayList<Executable>();
 
     for (int i = 1; i < commands.length; i++) {
       String[] real = commands[i].split("\n", 2);
-      CommandClient.Result result = cluster.run(real[0]);
-      String ours =
-          "%s[stderr]\n%s[exit %d]".formatted(result.stdout(), result.stderr(), result.exitCode());
-      comparisons.add(() -> assertEquals(masked(real[1]), masked(ours), "kubectl " + real[0]));
+      // The real kubectl made the writes in a namespace of its own.
+      lines.add(real[0].replaceFirst("^-n real ", ""));
+      if (!real[1].equals("[needs a kubelet]\n")) {
+        String ours = printed(cluster.run(real[0]));
+        comparisons.add(() -> assertEquals(masked(real[1]), masked(ours), "kubectl " + real[0]));
+      }
     }
 
-    assertFalse(comparisons.isEmpty());
+    assertIterableEquals(Files.readAllLines(FILES.resolve(name + ".txt")), lines, RECORD_AGAIN);
     assertAll(comparisons);
+  }
+
+  private static String printed(CommandClient.Result result) {
+    return "%s[stderr]\n%s[exit %d]".formatted(result.stdout(), result.stderr(), result.exitCode());
   }
 
   /** The real kubectl took ages from the real clock, which also set the widths of their tables. */
