@@ -1,17 +1,21 @@
 package dev.swarmsim.simulator.verdict;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +69,32 @@ class ExerciseVerdictTest {
         .filter(RunVerdict.Entry::failed)
         .map(entry -> entry.check().name())
         .toList();
+  }
+
+  @Test
+  void exerciseWasStillSolvedOnceItsGoalsFailAndReturn() throws ScenarioException {
+    ScenarioSpec scenario =
+        read(
+            """
+            scenario: 1
+            name: flicker
+            about: Keep w1 up.
+            cluster: {managers: 1, workers: 1}
+            exercise:
+              title: Flicker
+              start: 10s
+              goals: [{text: w1 is up, if: up(w1)}]
+              faults: [restart, crash]
+              answer: {until: 5m, lines: [{at: 2m, on: m1, shell: "crash w1; sleep 10; restart w1"}]}
+            """);
+    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
+    var play = new ExercisePlay(stage, scenario.exercise().orElseThrow());
+
+    stage.runTo(TimeUnit.SECONDS.toNanos(150));
+
+    assertTrue(play.goals().metForNanos().isPresent());
+    assertFalse(play.isSolved());
+    assertTrue(play.wasSolved());
   }
 
   @ParameterizedTest
