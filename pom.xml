@@ -800,7 +800,7 @@
     </profile>
     <profile>
       <!-- For scripts/precommit: a module that neither changed nor tests a changed one runs only its rules for the whole tree. -->
-      <id>untested</id>
+      <id>only-rules</id>
       <activation>
         <property>
           <name>swarmsim.precommit</name>
