@@ -1,9 +1,11 @@
 package dev.swarmsim.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -145,6 +147,18 @@ class CompatibilityTest {
     assertEquals(differences, second.differencesFrom(first), "the first release has changed");
     assertEquals(
         List.of(), Stream.of("Same", "interface", "enum").filter(differences::contains).toList());
+  }
+
+  @Test
+  void editedFileOfAReleaseIsRejected() throws IOException {
+    Path file = directory.resolve("release.txt");
+    String differences = release.differencesFrom(Release.empty());
+    Release.write(file, differences);
+    assertEquals(differences, Release.read(file));
+
+    Files.writeString(file, Files.readString(file).replaceFirst("void m", "void renamed"));
+
+    assertThrows(IOException.class, () -> Release.read(file));
   }
 
   private static List<String> breaksIn(MavenModules today) {

@@ -1,13 +1,14 @@
 package dev.swarmsim.api;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -20,11 +21,15 @@ import javax.lang.model.element.Modifier;
 final class NextRelease {
   static final String INTERNAL = "Internal: not a supported API.";
 
+  /** Also finds a mistyped mark, which would otherwise become a promise. */
+  private static final Pattern MARK =
+      Pattern.compile("(?i)\\bnot (a )?supported API|^ ?Internal[:;,.]");
+
   private final MavenModules modules;
   private final SignatureReader reader;
   private final Javadocs javadocs;
   private final SupportedTypes supported;
-  private final List<String> inManual;
+  private final Manual manual;
   private final List<Release> earlier;
   private final Release release;
 
@@ -32,19 +37,15 @@ final class NextRelease {
   private final Set<String> marked = new HashSet<>();
 
   /**
-   * @param inManual the public types that the manual names
    * @param earlier the releases so far, oldest first
    */
   NextRelease(
-      MavenModules modules,
-      SupportedTypes supported,
-      List<String> inManual,
-      List<Release> earlier) {
+      MavenModules modules, SupportedTypes supported, Manual manual, List<Release> earlier) {
     this.modules = modules;
     this.reader = SignatureReader.of(modules);
     this.javadocs = new Javadocs(modules);
     this.supported = supported;
-    this.inManual = inManual;
+    this.manual = manual;
     this.earlier = earlier;
     this.release = previous().next("next", "");
     release.artifacts().clear();
@@ -60,10 +61,7 @@ final class NextRelease {
   static NextRelease of(Path checkout, Path api) throws IOException {
     MavenModules modules = MavenModules.of(checkout);
     return new NextRelease(
-        modules,
-        SupportedTypes.of(checkout, modules),
-        ManualNames.types(checkout, api, modules),
-        Release.in(api));
+        modules, SupportedTypes.of(checkout, modules), Manual.of(checkout, api), Release.in(api));
   }
 
   /**
@@ -77,8 +75,7 @@ final class NextRelease {
       problems.forEach(System.err::println);
       System.exit(1);
     }
-    Files.writeString(
-        Release.file(api, arguments[2]), next.release.differencesFrom(next.previous()));
+    Release.write(Release.file(api, arguments[2]), next.release.differencesFrom(next.previous()));
   }
 
   Release release() {
@@ -86,23 +83,81 @@ final class NextRelease {
   }
 
   /** Returns a line for each place that would bind more of the internal types. */
-  List<String> problems() {
+  List<String> problems() throws IOException {
     var problems = new ArrayList<String>();
     for (String type : previous().supported()) {
       if (!supported.contains(type)) {
         problems.add(type + " was released as supported; keep it in " + SupportedTypes.FILE);
       }
     }
-    for (String type : inManual) {
-      if (!supported.contains(type) && promises(type).findAny().isEmpty()) {
-        problems.add(
-            ("the manual names the internal type %s; remove that name, or support the type, or add"
-                    + " the word to api/left-out.txt if the manual means something else")
-                .formatted(type));
+    release.types().forEach((type, promised) -> addLeaks(type, promised, problems));
+    addNamesInManual(problems);
+    ExampleUses.in(manual, modules)
+        .forEach(
+            (element, page) -> {
+              if (!isPromised(element)) {
+                problems.add(
+                    "%s: an example uses %s, which is internal; use only supported members"
+                        .formatted(page, describe(element)));
+              }
+            });
+    return problems;
+  }
+
+  private void addNamesInManual(List<String> problems) throws IOException {
+    Map<String, String> pages = manual.wordsInCode();
+    for (MavenModules.Module module : modules.all()) {
+      for (String type : module.types()) {
+        String page = pages.get(type.substring(type.lastIndexOf('.') + 1));
+        if (page != null && reader.isPublic(type) && !isPromised(type)) {
+          problems.add(
+              ("%s names the internal type %s; remove that name, or support the type, or add the"
+                      + " word to api/left-out.txt if the page means something else")
+                  .formatted(page, type));
+        }
       }
     }
-    release.types().forEach((type, promised) -> addLeaks(type, promised, problems));
-    return problems;
+  }
+
+  private boolean isPromised(String type) {
+    return release.types().containsKey(type) || promises(type).findAny().isPresent();
+  }
+
+  /** Returns whether this release or an earlier one promises a type or a member. */
+  private boolean isPromised(Element element) {
+    String type = SignatureReader.typeOf(element);
+    if (modules.source(type).isEmpty() && reader.isPublic(type)) {
+      // Of protobuf's classes, a release lists only what determines the rest.
+      return isPromised(SignatureReader.topLevel(type).replaceFirst("OrBuilder$", ""));
+    }
+    if (element.getKind().isDeclaredType()) {
+      return isPromised(type);
+    }
+    return element.getSimpleName().toString().matches("toString|hashCode|equals|values|valueOf")
+        || Stream.concat(Stream.of(release), earlier.stream()).anyMatch(one -> lists(one, element));
+  }
+
+  /** Returns whether a release lists a member, with its own type or with one that inherits it. */
+  private boolean lists(Release one, Element member) {
+    String name =
+        member.getKind() == ElementKind.CONSTRUCTOR ? "new(" : " " + member.getSimpleName();
+    for (Map.Entry<String, Release.Type> type : one.types().entrySet()) {
+      for (Signature signature : type.getValue().signatures()) {
+        if (signature.text().contains(name)
+            && reader
+                .member(type.getKey(), signature)
+                .map(NextRelease::describe)
+                .equals(Optional.of(describe(member)))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static String describe(Element element) {
+    String type = SignatureReader.typeOf(element);
+    return element.getKind().isDeclaredType() ? type : type + "." + element;
   }
 
   private void addLeaks(String type, Release.Type promised, List<String> problems) {
@@ -173,7 +228,7 @@ final class NextRelease {
   }
 
   private boolean isMarked(Element element) {
-    return javadocs.of(element).contains(INTERNAL);
+    return MARK.matcher(javadocs.of(element)).find();
   }
 
   /** Protobuf's enums grow by its own rules; other types must say so in their Javadoc. */

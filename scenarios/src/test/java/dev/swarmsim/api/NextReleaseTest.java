@@ -8,13 +8,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plants one change in each of many small types, and records the changed build as a release. */
 class NextReleaseTest {
@@ -44,16 +49,15 @@ class NextReleaseTest {
           public class T {}                                | public class T { public N f; MARK public interface N {} }                      | leak
           public class T {}                                | public class T { MARK public void m(I a, int b) {} public void m(I a) {} } ++ public class I {} | leak
           public class T {}                                | public class T { public interface N { MARK void m(I a); } } ++ public class I {} | leak
+          public class T {}                                | public class T { /** Does it. Internal; not a supported api */ public void m() {} } | nothing
           """
               .replace("MARK", "/** " + NextRelease.INTERNAL + " */"));
-
-  private static final int WITH_PROMISED_INTERNAL = 8;
-  private static final int WITH_NEW_INTERNAL = 5;
 
   @TempDir private static Path directory;
   private static Release earlier;
   private static PlantedBuild after;
   private static NextRelease next;
+  private static List<String> problems;
 
   @BeforeAll
   static void recordTwoBuilds() throws IOException {
@@ -66,7 +70,8 @@ class NextReleaseTest {
           .ifPresent(all -> earlier.types().put(type, new Release.Type("library", all)));
     }
     after = build("after", 1);
-    next = new NextRelease(after.modules(), after.supported(), List.of(), List.of(earlier));
+    next = new NextRelease(after.modules(), after.supported(), Manual.EMPTY, List.of(earlier));
+    problems = next.problems();
   }
 
   private static PlantedBuild build(String name, int column) throws IOException {
@@ -92,53 +97,78 @@ class NextReleaseTest {
         lines.add(line.strip());
       }
     }
-    boolean leaks = next.problems().stream().anyMatch(problem -> problem.matches(own));
+    boolean leaks = problems.stream().anyMatch(problem -> problem.matches(own));
 
     String found = leaks ? "leak" : lines.isEmpty() ? "nothing" : String.join(", ", lines);
     assertEquals(CHANGES.get(number).get(2), found, CHANGES.get(number).toString());
   }
 
-  @Test
-  void manualMayNameAnInternalTypeOnlyIfItIsPromisedAlready() {
-    String promised = "raft.I" + WITH_PROMISED_INTERNAL;
-    String fresh = "raft.I" + WITH_NEW_INTERNAL;
+  /** The earlier release promised I8, and I5 is new. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"`%s`", "```\n%s\n```", "~~~\n%s\n~~~", "<code>%s</code>", "So:\n\n    %s"})
+  void manualMayNameAnInternalTypeOnlyIfItIsPromisedAlready(String form) throws IOException {
+    List<String> added =
+        addedProblems(after.supported(), form.replace("%s", "T0, I8, I5") + "\n\nI12");
 
-    List<String> problems = addedProblems(after.supported(), "raft.T0", promised, fresh);
+    assertEquals(1, added.size(), added.toString());
+    assertTrue(added.getFirst().startsWith("page.md names the internal type raft.I5;"));
+  }
 
-    assertEquals(1, problems.size(), problems.toString());
-    assertTrue(problems.getFirst().startsWith("the manual names the internal type " + fresh));
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          { void f() { new T0().m(); new T5().m(1); new T6().m(); new T7().m(); new I8().toString(); } } |
+          { void f(Unknown client) { client.call(); new I8().m(); } } | raft.I8.m()
+          { void f(T11 given) { var reached = given.f; reached.g++; } } | raft.I11.g
+          { Runnable f = new T2()::m; } | raft.T2.m()
+          { Object f = new T2(1); }     | raft.T2.T2(int)
+          { T4.N f; }                   | raft.T4.N
+          extends T10 { @Override public void m() {} } | raft.I10.m()
+          """)
+  void exampleMayUseOnlyPromisedMembers(String body, String internal) throws IOException {
+    String page = "```java\nimport dev.swarmsim.raft.*;\nclass Example " + body + "\n```\n";
+
+    assertEquals(
+        internal == null ? List.of() : List.of(internal),
+        addedProblems(after.supported(), page).stream()
+            .map(problem -> problem.replaceFirst("page.md: an example uses (\\S+), .*", "$1"))
+            .toList());
   }
 
   @Test
-  void supportedTypeCannotBecomeInternal() {
+  void supportedTypeCannotBecomeInternal() throws IOException {
     var fewer = new TreeSet<>(after.supported().names());
     fewer.remove("raft.T0");
 
     assertEquals(
         List.of("raft.T0 was released as supported; keep it in api/supported.txt"),
-        addedProblems(new SupportedTypes(fewer)));
+        addedProblems(new SupportedTypes(fewer), ""));
   }
 
   @Test
   void internalTypeThatBecomesSupportedIsPromisedWhole() {
-    String type = "raft.I" + WITH_PROMISED_INTERNAL;
+    String type = "raft.I8";
     var more = new TreeSet<>(after.supported().names());
     more.add(type);
 
     Release release =
-        new NextRelease(after.modules(), new SupportedTypes(more), List.of(), List.of(earlier))
+        new NextRelease(after.modules(), new SupportedTypes(more), Manual.EMPTY, List.of(earlier))
             .release();
 
     assertFalse(earlier.types().get(type).toString().contains("void m()"));
     assertTrue(release.types().get(type).toString().contains("void m()"));
   }
 
-  private static List<String> addedProblems(SupportedTypes supported, String... inManual) {
-    var problems =
+  private static List<String> addedProblems(SupportedTypes supported, String page)
+      throws IOException {
+    var manual = new Manual(new TreeMap<>(Map.of("page.md", page)), Set.of());
+    var added =
         new ArrayList<>(
-            new NextRelease(after.modules(), supported, List.of(inManual), List.of(earlier))
-                .problems());
-    problems.removeAll(next.problems());
-    return problems;
+            new NextRelease(after.modules(), supported, manual, List.of(earlier)).problems());
+    added.removeAll(problems);
+    return added;
   }
 }

@@ -49,7 +49,7 @@ record PlantedBuild(MavenModules modules, SupportedTypes supported) {
 
   /** Returns what it promises as a first release, read back from the text of its file. */
   Release firstRelease() {
-    Release release = new NextRelease(modules, supported, List.of(), List.of()).release();
+    Release release = new NextRelease(modules, supported, Manual.EMPTY, List.of()).release();
     return Release.empty().next("first", release.differencesFrom(Release.empty()));
   }
 }

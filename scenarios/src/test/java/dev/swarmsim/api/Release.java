@@ -1,6 +1,7 @@
 package dev.swarmsim.api;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32;
 
 /**
  * All that a release promised. Its file in {@code api/released} has only the differences from the
@@ -42,7 +44,7 @@ record Release(
     var releases = new ArrayList<Release>();
     Release release = empty();
     for (String name : Files.readAllLines(api.resolve("releases.txt"))) {
-      release = release.next(name, Files.readString(file(api, name)));
+      release = release.next(name, read(file(api, name)));
       releases.add(release);
     }
     return releases;
@@ -50,6 +52,28 @@ record Release(
 
   static Path file(Path api, String name) {
     return api.resolve("released/" + name + ".txt");
+  }
+
+  /** Writes a release's file, and ends it with a checksum. */
+  static void write(Path file, String differences) throws IOException {
+    Files.writeString(file, differences + checksum(differences));
+  }
+
+  /** Rejects a file that has changed, as through a search and replace in the whole project. */
+  static String read(Path file) throws IOException {
+    String text = Files.readString(file);
+    String differences = text.substring(0, text.lastIndexOf('\n', text.length() - 2) + 1);
+    if (!text.equals(differences + checksum(differences))) {
+      throw new IOException(
+          file + " has been edited, but a release's promise cannot change; restore it with git");
+    }
+    return differences;
+  }
+
+  private static String checksum(String text) {
+    var crc = new CRC32();
+    crc.update(text.getBytes(StandardCharsets.UTF_8));
+    return "checksum %08x\n".formatted(crc.getValue());
   }
 
   /** Returns the release that has the given differences from this one. */

@@ -4,7 +4,9 @@ import com.sun.source.util.JavacTask;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -48,17 +50,10 @@ final class SignatureReader {
   private final Elements elements;
   private final Types types;
 
-  /** Reads the given directories, with the libraries of this JVM's class path. */
-  SignatureReader(List<Path> classes) {
-    String path =
-        Stream.concat(
-                classes.stream().map(Path::toString),
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                    .filter(
-                        entry ->
-                            entry.endsWith(".jar")
-                                && !Path.of(entry).getFileName().toString().startsWith("swarmsim")))
-            .collect(Collectors.joining(File.pathSeparator));
+  /** The listed members of each type that was read, by the texts of their signatures. */
+  private final Map<TypeElement, Map<String, Element>> members = new HashMap<>();
+
+  private SignatureReader(String path) {
     var task =
         (JavacTask)
             ToolProvider.getSystemJavaCompiler()
@@ -68,7 +63,17 @@ final class SignatureReader {
   }
 
   static SignatureReader of(MavenModules modules) {
-    return new SignatureReader(modules.all().stream().map(MavenModules.Module::classes).toList());
+    return new SignatureReader(path(modules));
+  }
+
+  /** Returns a class path of the modules, with the libraries of this JVM's class path. */
+  static String path(MavenModules modules) {
+    Stream<String> libraries =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .filter(entry -> entry.endsWith(".jar"))
+            .filter(entry -> !Path.of(entry).getFileName().toString().startsWith("swarmsim"));
+    Stream<String> classes = modules.all().stream().map(module -> module.classes().toString());
+    return Stream.concat(classes, libraries).collect(Collectors.joining(File.pathSeparator));
   }
 
   /** Returns {@code raft.Effect} for {@code raft.Effect.Send}. */
@@ -116,13 +121,25 @@ final class SignatureReader {
 
   /** Returns the member that a signature describes; empty for the other lines of a type. */
   Optional<Element> member(String name, Signature signature) {
-    TypeElement type = element(name);
+    return accessible(name).map(type -> members(type).get(signature.text()));
+  }
+
+  private Map<String, Element> members(TypeElement type) {
+    return members.computeIfAbsent(type, this::readMembers);
+  }
+
+  private Map<String, Element> readMembers(TypeElement type) {
+    var found = new HashMap<String, Element>();
     for (Element member : elements.getAllMembers(type)) {
-      if (isListed(member, type) && signature(type, member).equals(signature)) {
-        return Optional.of(member);
+      if (isListed(member, type)) {
+        // A method can be inherited twice, with and without a body.
+        found.merge(
+            signature(type, member).text(),
+            member,
+            (one, other) -> one.getModifiers().contains(Modifier.ABSTRACT) ? other : one);
       }
     }
-    return Optional.empty();
+    return found;
   }
 
   /** Returns the accessible types that are declared directly inside a type. */
@@ -145,14 +162,10 @@ final class SignatureReader {
   private List<Signature> signatures(TypeElement type) {
     SortedMap<String, Signature> sorted = new TreeMap<>();
     boolean protobuf = isProtobuf(type);
-    for (Element member : elements.getAllMembers(type)) {
-      if (isListed(member, type)) {
-        Signature signature = signature(type, member);
-        if (!protobuf || PROTOBUF_FIELD.matcher(signature.text()).matches()) {
-          // A method can be inherited twice, with and without a body.
-          sorted.merge(
-              signature.text(), signature, (one, other) -> one.is("abstract") ? other : one);
-        }
+    for (Element member : members(type).values()) {
+      Signature signature = signature(type, member);
+      if (!protobuf || PROTOBUF_FIELD.matcher(signature.text()).matches()) {
+        sorted.put(signature.text(), signature);
       }
     }
     var all = new ArrayList<Signature>();
