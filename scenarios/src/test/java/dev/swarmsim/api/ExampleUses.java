@@ -13,6 +13,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -21,6 +22,8 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
@@ -68,21 +71,38 @@ final class ExampleUses extends TreePathScanner<Void, String> {
     // Some examples need clients that are not on this class path. Our names are resolved anyway.
     List<String> options =
         List.of("-proc:none", "--should-stop=ifError=FLOW", "-cp", SignatureReader.path(modules));
+    var errors = new DiagnosticCollector<JavaFileObject>();
     var task =
         (JavacTask)
             ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, ignored -> {}, options, null, sources);
+                .getTask(null, null, errors, options, null, sources);
     var uses = new ExampleUses(task);
     try {
       Iterable<? extends CompilationUnitTree> units = task.parse();
       task.analyze();
+      requireUniqueNames(errors);
       for (CompilationUnitTree unit : units) {
-        uses.scan(new TreePath(unit), unit.getSourceFile().toUri().getPath().substring(1));
+        uses.scan(new TreePath(unit), page(unit.getSourceFile()));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return uses.used;
+  }
+
+  /** The compiler skips the second class of a name, so its uses would go unnoticed. */
+  private static void requireUniqueNames(DiagnosticCollector<JavaFileObject> errors) {
+    for (Diagnostic<? extends JavaFileObject> error : errors.getDiagnostics()) {
+      if (error.getCode().equals("compiler.err.duplicate.class")) {
+        throw new IllegalArgumentException(
+            "%s: %s; give each example of the manual a name of its own"
+                .formatted(page(error.getSource()), error.getMessage(Locale.ROOT)));
+      }
+    }
+  }
+
+  private static String page(JavaFileObject example) {
+    return example.toUri().getPath().substring(1);
   }
 
   @Override

@@ -24,13 +24,15 @@ record Manual(SortedMap<String, String> pages, Set<String> leftOut) {
 
   /** Markdown's forms of code: two fences, backticks, HTML and an indented block. */
   private static final Pattern CODE =
-      Pattern.compile("(?s)```.*?```|~~~.*?~~~|`[^`]*`|<code>.*?</code>|\n(\n {4}[^\n]*)+");
+      Pattern.compile(
+          "(?sm)```.*?```|~~~.*?~~~|`[^`]*`|<code\\b.*?</code>|^(#[^\n]*)?(\n( {4}|\t)[^\n]*)+");
 
   private static final Pattern WORD = Pattern.compile("\\w+");
   private static final Pattern JAVA = Pattern.compile("(?sm)^```java$(.*?)^```$");
 
-  /** As in {@code scripts/examples.awk}, which copies these blocks for a release. */
-  private static final Pattern CLASS = Pattern.compile("(?m)^(public )?(final )?class ");
+  /** Finds at least the blocks that {@code scripts/examples.awk} copies for a release. */
+  private static final Pattern CLASS =
+      Pattern.compile("(?m)^(public )?(final |abstract )?(class|interface|record|enum) ");
 
   static Manual of(Path checkout, Path api) throws IOException {
     var files =

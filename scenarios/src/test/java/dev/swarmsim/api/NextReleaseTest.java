@@ -2,6 +2,7 @@ package dev.swarmsim.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -106,7 +107,16 @@ class NextReleaseTest {
   /** The earlier release promised I8, and I5 is new. */
   @ParameterizedTest
   @ValueSource(
-      strings = {"`%s`", "```\n%s\n```", "~~~\n%s\n~~~", "<code>%s</code>", "So:\n\n    %s"})
+      strings = {
+        "`%s`",
+        "```\n%s\n```",
+        "~~~\n%s\n~~~",
+        "<code>%s</code>",
+        "<code class=x>%s</code>",
+        "So:\n\n    %s",
+        "So:\n\n\t%s",
+        "## So\n    %s"
+      })
   void manualMayNameAnInternalTypeOnlyIfItIsPromisedAlready(String form) throws IOException {
     List<String> added =
         addedProblems(after.supported(), form.replace("%s", "T0, I8, I5") + "\n\nI12");
@@ -136,6 +146,23 @@ class NextReleaseTest {
         addedProblems(after.supported(), page).stream()
             .map(problem -> problem.replaceFirst("page.md: an example uses (\\S+), .*", "$1"))
             .toList());
+  }
+
+  @Test
+  void abstractExampleIsCheckedToo() throws IOException {
+    String page = "```java\nabstract class Example { dev.swarmsim.raft.T4.N f; }\n```\n";
+
+    assertEquals(1, addedProblems(after.supported(), page).size());
+  }
+
+  @Test
+  void twoExamplesOfOneNameAreRejected() {
+    String page = "```java\nclass Example {}\n```\n".repeat(2);
+
+    var error =
+        assertThrows(IllegalArgumentException.class, () -> addedProblems(after.supported(), page));
+
+    assertTrue(error.getMessage().startsWith("page.md: duplicate class: Example"));
   }
 
   @Test
