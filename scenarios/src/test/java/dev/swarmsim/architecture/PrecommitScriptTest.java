@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code scripts/precommit} on empty modules, with scripts in the place of its tools. */
 class PrecommitScriptTest {
@@ -86,6 +88,17 @@ class PrecommitScriptTest {
 
     assertEquals(List.of("cli", "simulator/engine"), alone);
     assertTrue(marked("tested").containsAll(List.of("cli", "server")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"format", "lint", "test"})
+  void failureOfAnyToolIsShownAndFailsTheCheck(String tool) throws Exception {
+    write("scripts/" + tool, "#!/bin/sh\necho broken; exit 1\n");
+    write("raft/src/main/java/A.java", "");
+
+    String output = run(1, "raft/src/main/java/A.java");
+
+    assertTrue(output.contains("broken\nprecommit FAILED"), output);
   }
 
   @Test
