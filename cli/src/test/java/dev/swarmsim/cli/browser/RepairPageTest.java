@@ -58,6 +58,18 @@ class RepairPageTest {
   }
 
   @Test
+  void suggestionsDoNotForceASwarmWithAutolock() throws Exception {
+    try (var page = new ServedPage("managers: 3, workers: 2", SEED, Learner.DESKTOP)) {
+      page.post("/step", "{on: m1, docker: swarm update --autolock}");
+      page.post("/skip?for=5s", "");
+      loseQuorum(page);
+
+      page.browser.awaitText(INVITATION, "With autolock, a forced new cluster fails");
+      assertEquals(true, page.browser.eval("document.querySelector('#invitation .other').hidden"));
+    }
+  }
+
+  @Test
   void suggestionsRestartOneManagerAfterTheOther() throws Exception {
     try (var page = new ServedPage("managers: 3, workers: 2", SEED, Browser.PHONE)) {
       loseQuorum(page);

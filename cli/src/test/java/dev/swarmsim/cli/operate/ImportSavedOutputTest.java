@@ -13,6 +13,7 @@ import static dev.swarmsim.cli.operate.ImportFixtures.shell;
 import static dev.swarmsim.cli.operate.ImportFixtures.shop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
@@ -167,6 +168,8 @@ class ImportSavedOutputTest {
     SwarmFile completed = imported(shell(home).typing(saved), "-", "--earlier", SHOP.toString());
 
     assertContains("only if docker info says locked", advice);
+    assertContains("If it is, do not force a new cluster", advice);
+    assertTrue(advice.matches("(?s).*grep ENCRYPTED.*--force-new-cluster.*"), advice);
     assertContains("The effect on other nodes is unknown", advice);
     assertFalse(advice.contains("Nothing is lost"), advice);
     assertEquals(List.of("manager-3"), completed.liveManagers());

@@ -239,22 +239,30 @@ class ImportedSwarmTest {
   }
 
   @Test
-  void recoverRejoinsOtherSurvivorsAndUnlocks() throws Exception {
-    WorldStage real = open(scenario("cluster: {managers: {count: 5, zones: [a, b]}, workers: 1}"));
+  void recoverUnlocksAndNeverForcesASwarmWithAutolock() throws Exception {
+    WorldStage real = open(scenario("cluster: {managers: 5}"));
     docker(real, "swarm update --autolock");
+    Path file = Files.writeString(home.resolve("a.swarm"), real.capture().text());
+
+    String text = type(7, "recover", file, "--down", "m1,m2,m3,m4");
+
+    List.of("docker swarm unlock", "3 of 5 managers up", "Do not force", "decrypt")
+        .forEach(part -> assertContains(part, text));
+    assertFalse(text.contains("--force-new-cluster") || text.contains("SWMKEY"), text);
+  }
+
+  @Test
+  void recoverRejoinsOtherSurvivors() throws Exception {
+    WorldStage real = open(scenario("cluster: {managers: {count: 5, zones: [a, b]}, workers: 1}"));
     Path file =
         Files.writeString(
             home.resolve("a.swarm"), real.capture().withDown(List.of("m1", "m2", "m3")).text());
 
     String text = type(7, "recover", file, "--from", "m5");
 
-    List.of(
-            "docker swarm unlock",
-            "--label-add zone=b m4",
-            "3 of 3 managers up",
-            "3 of 5 managers up")
+    List.of("--label-add zone=b m4", "3 of 3 managers up", "3 of 5 managers up")
         .forEach(part -> assertContains(part, text));
-    assertFalse(text.contains("SWMTKN") || text.contains("SWMKEY"));
+    assertFalse(text.contains("SWMTKN") || text.contains("autolock"), text);
     assertContains("surviving manager: m4, m5", type(2, "recover", file, "--from", "m1"));
   }
 

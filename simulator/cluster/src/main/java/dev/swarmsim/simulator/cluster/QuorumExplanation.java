@@ -144,12 +144,15 @@ final class QuorumExplanation {
 
   private void explainLost(ExplanationText text) {
     long withData = quorum.voters().stream().filter(one -> !isEmpty(one)).count();
+    boolean canForce =
+        quorum.voters().stream()
+            .anyMatch(one -> !isEmpty(one) && repair.insteadOfForce(one).isEmpty());
     String remedy =
         withData >= quorum.need()
             ? "%s; with %d more, the quorum is back, and no committed write is lost"
                 .formatted(revival().orElseThrow(), quorum.need() - quorum.reach().size())
             : "too few have their data for a quorum; "
-                + (withData == 0 ? "restore a backup" : "force a new cluster on one that has it");
+                + (canForce ? "force a new cluster on one that has it" : "restore a backup");
     text.conclude(new Conclusion("no write commits, and no leader can be elected", rule(), remedy));
     if (quorum.up().size() >= quorum.need()) {
       // Beside members that still run, a forced cluster would be a second one.
@@ -161,11 +164,20 @@ final class QuorumExplanation {
             .max(Comparator.comparing(node -> view.member(node).orElseThrow().log().last()));
     if (survivor.isPresent()) {
       List<String> gone = missing.stream().filter(one -> !quorum.up().contains(one)).toList();
-      addCommands(
-          "if %s %s gone for good, force a new cluster on %s; it loses the writes that %3$s lacks:"
-              .formatted(Prose.list(gone), gone.size() == 1 ? "is" : "are", survivor.get()),
-          repair.force(survivor.get()),
-          text);
+      String condition =
+          "if %s %s gone for good".formatted(Prose.list(gone), gone.size() == 1 ? "is" : "are");
+      List<String> instead = repair.insteadOfForce(survivor.get());
+      if (instead.isEmpty()) {
+        addCommands(
+            "%s, force a new cluster on %s; it loses the writes that %2$s lacks:"
+                .formatted(condition, survivor.get()),
+            repair.force(survivor.get()),
+            text);
+      } else {
+        text.title(
+            "even %s, do not force a new cluster on %s:".formatted(condition, survivor.get()));
+        instead.forEach(text::title);
+      }
     } else {
       addRestore(withData == 0 ? "without a survivor" : "if none can return", text);
     }

@@ -15,6 +15,11 @@ public interface QuorumRepair {
     return false;
   }
 
+  /** Returns why a member cannot be forced, and what helps instead; empty if it can. */
+  default List<String> insteadOfForce(String survivor) {
+    return List.of();
+  }
+
   /** Makes a running member the only voter of a new cluster, which keeps its data. */
   default List<String> force(String survivor) {
     return List.of();

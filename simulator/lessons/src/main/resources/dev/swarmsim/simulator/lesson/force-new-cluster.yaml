@@ -133,6 +133,6 @@ steps:
         holds: role(m1) == worker
 remember:
   - Bring lost managers back if you can; then nothing is lost.
-  - Otherwise force a new cluster on one manager only, the one with the newest copy.
+  - Otherwise force a new cluster on one manager only, the one with the newest copy. With autolock on, that fails.
   - Then add managers before anything else.
 next: [demo random-timeouts]

@@ -244,6 +244,11 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
     return type(exit -> command(new Target.Node(node), line, exit), client);
   }
 
+  /** Starts a command, and does not wait for its exit. */
+  protected final void begin(String node, List<String> words) {
+    add(command(new Target.Node(node), StepWords.join(words), Optional.empty()), client(Map.of()));
+  }
+
   /**
    * Runs a line in the shell of a machine, until it ends.
    *

@@ -91,6 +91,7 @@ function repairOf(page) {
         const force = repair && survivor && quorum.up.length < quorum.need
           && (() => work(`${survivor.name} forces a new cluster, in which it is the only ${words.voter}. The terminal shows how.`, survivor.name, repair.force(survivor)));
         const text = `Bring the quorum back. It needs ${plural(quorum.need - quorum.reach.length, `more ${words.voter}`)}.`;
+        if (survivor?.autolock) return [`${text} With autolock, a forced new cluster fails, and a restarted manager needs the unlock key.`, label, run];
         return force ? [text, label, run, "Gone for good? Force a new cluster", force] : !!run && [text, label, run];
       },
     },

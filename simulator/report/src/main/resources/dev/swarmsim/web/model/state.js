@@ -54,6 +54,7 @@ function machinesAt(recording, quorum, t) {
   const names = recording.value("names", "", t) ?? [];
   const spared = new Set(recording.value("spared", "", t));
   const stale = recording.value("revisions", "", t)?.machines ?? [];
+  const locking = recording.value("autolock", "", t) ?? [];
   return names.map(name => {
     const {status = "", availability = "", zone = "", capacity = [0, 0], role} = stored.get(name) ?? {};
     const votes = !!quorum?.voters.includes(name), last = memberAt(recording, name, quorum, t);
@@ -65,6 +66,7 @@ function machinesAt(recording, quorum, t) {
       state: recording.value("machine", name, t) ?? "off",
       manager: !!member || votes,
       removed: !!quorum && !!member && !member.running && !votes,
+      autolock: locking.includes(name),
       staleCache: stale.includes(name),
       processes: recording.value("processes", name, t) ?? [],
       cut: recording.value("cut", name, t) ?? [],

@@ -66,6 +66,7 @@
  * @property {"up" | "off" | "killed" | "paused"} state
  * @property {boolean} manager
  * @property {boolean} removed whether it is a manager whose member has no vote any more, and does not run
+ * @property {boolean} autolock whether it is a manager of a swarm that needs the unlock key to start
  * @property {boolean} staleCache whether one of its programs has not noticed a restore
  * @property {Member | null} member
  * @property {Process[]} processes empty in a swarm

@@ -87,6 +87,19 @@ final class ExplainQuorumTest {
     assertTolerant();
   }
 
+  @Test
+  void swarmWithAutolockIsNeverForced() throws ScenarioException {
+    form(SWARM);
+    type("docker swarm update --autolock; sleep 5; backup m1; crash m2 m3");
+    assertSays("restart m2 m3", "do not force a new cluster on m1", "while autolock was off");
+    assertFalse(explain("quorum").contains("--force-new-cluster"));
+
+    type("crash m1");
+    followAdvice();
+
+    assertTrue(type("docker info").contains("Swarm: locked"));
+  }
+
   @ParameterizedTest
   @MethodSource("clusters")
   void commandsReplaceOneLostVoter(String cluster) throws ScenarioException {

@@ -236,7 +236,7 @@ public final class SwarmCluster implements SimCluster {
 
   @Override
   public QuorumRepair repair() {
-    return new SwarmRepair(facts, infrastructure());
+    return new SwarmRepair(facts, infrastructure(), new Troubles(world));
   }
 
   @Override

@@ -95,6 +95,10 @@ final class Backups {
     return Collections.unmodifiableSortedMap(restoredOn);
   }
 
+  boolean anyHasAutolock() {
+    return copies.values().stream().anyMatch(copy -> copy.node().hasAutolock());
+  }
+
   void backUp(String hostname, String name, Injection injection) {
     Machine machine = machines.named(hostname);
     Optional<SavedNode> node =

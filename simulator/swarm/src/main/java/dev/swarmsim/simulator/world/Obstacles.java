@@ -30,6 +30,9 @@ public final class Obstacles {
     if (daemon.process().paused()) {
       return Optional.of("its daemon is paused");
     }
+    if (daemon.membership().isDetached()) {
+      return Optional.of("a forced cluster has locked it; restart its daemon, and unlock it");
+    }
     if (daemon.membership().isLocked()) {
       return Optional.of("it is locked; run docker swarm unlock on it");
     }

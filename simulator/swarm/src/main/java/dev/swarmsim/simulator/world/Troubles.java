@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
@@ -98,6 +99,26 @@ public final class Troubles {
     return daemon.membership().error().map(Kind.NODE_FAILED.of(daemon.hostname())::quoting);
   }
 
+  /**
+   * Returns whether the swarm or any of its backups has autolock. Internal: not a supported API.
+   */
+  public boolean backupMayBeLocked() {
+    return world.backups().anyHasAutolock()
+        || world
+            .groups()
+            .latestStore()
+            .flatMap(Store::cluster)
+            .filter(cluster -> cluster.getSpec().getAutoLockManagers())
+            .isPresent();
+  }
+
+  /** Returns the managers that need the unlock key to start. Internal: not a supported API. */
+  public List<String> managersWithAutolock() {
+    return world.daemons().everManagers().stream()
+        .filter(name -> world.machine(name).saved().filter(SavedNode::hasAutolock).isPresent())
+        .toList();
+  }
+
   /** Returns whether the container of a task runs on a machine, whatever the managers know. */
   public boolean runs(String node, Task task) {
     if (!world.names().contains(node) || !world.machine(node).powered()) {
@@ -157,7 +178,10 @@ public final class Troubles {
           new Trouble(
               machine.hostname() + " has no leader",
               cause + ", whose log lists other managers",
-              "run docker swarm init --force-new-cluster on it, then add managers"));
+              node.get().hasAutolock()
+                  ? "restore a backup that was made while autolock was off; this one cannot be"
+                      + " forced"
+                  : "run docker swarm init --force-new-cluster on it, then add managers"));
     }
     return found;
   }

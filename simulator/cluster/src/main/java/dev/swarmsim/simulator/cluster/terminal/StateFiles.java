@@ -30,7 +30,7 @@ final class StateFiles implements FileStore {
 
   private static final String RESTORED =
       "swarmsim: unlike in Docker, a restored manager never rejoins other managers; after its"
-          + " start, type: docker swarm init --force-new-cluster\n";
+          + " start, unless it has autolock, type: docker swarm init --force-new-cluster\n";
 
   /** Each backup holds a Raft log, so only this many names are used for a machine. */
   private static final int MAX_BACKUPS = 50;

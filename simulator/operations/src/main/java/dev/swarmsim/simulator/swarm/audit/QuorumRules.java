@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.survive.Loss;
+import dev.swarmsim.simulator.swarm.explain.DockerFlaws;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the single failures that cost the quorum. */
+/** Finds the single failures that cost the quorum, and what prevents its repair. */
 final class QuorumRules {
   private static final int MIN_MANAGERS = 3;
 
@@ -55,6 +56,28 @@ final class QuorumRules {
             live.size() < state.managers().size()
                 ? "Start the managers that are down."
                 : "Run three managers, on three machines."));
+  }
+
+  /** A sole manager is its own quorum, and never needs to be forced. */
+  static Optional<Weakness> autolock(AuditedSwarm swarm) {
+    SwarmState state = swarm.state();
+    if (state.managers().size() == 1
+        || !state.store().cluster().orElseThrow().getSpec().getAutoLockManagers()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Weakness(
+            SwarmRule.AUTOLOCK,
+            Severity.MEDIUM,
+            AuditedSwarm.SUBJECT,
+            "Autolock is on, so Docker's repair for a lost quorum does not work. "
+                + DockerFlaws.AUTOLOCK,
+            new Weakness.Visible("info"),
+            List::of,
+            "Keep the unlock key outside the swarm, and practise the repair in"
+                + " docs/guides/recover.md. Or turn it off with docker swarm update"
+                + " --autolock=false, which leaves the managers' keys unencrypted on their"
+                + " disks."));
   }
 
   static Stream<Weakness> zones(AuditedSwarm swarm) {
@@ -123,8 +146,8 @@ final class QuorumRules {
         : List.of(
             new Remedy(
                 commands,
-                "A new manager needs a fixed address and port 2377. Type the commands on %s, and wait after each until docker node ls shows its effect."
-                    .formatted(state.leader().orElseThrow()),
+                "A new manager needs a fixed address and port 2377. Type the commands on %s, and wait after each until docker node ls shows its effect. %s"
+                    .formatted(state.leader().orElseThrow(), DockerFlaws.FIRST_ADDRESS),
                 ""));
   }
 

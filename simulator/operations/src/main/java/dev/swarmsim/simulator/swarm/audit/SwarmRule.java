@@ -17,6 +17,7 @@ public enum SwarmRule implements AuditRule {
   CERTIFICATE,
   QUORUM,
   QUORUM_ZONE,
+  AUTOLOCK,
   DATA_LEFT_BEHIND,
   SINGLE_PLACE,
   NO_ROOM,
@@ -44,6 +45,7 @@ public enum SwarmRule implements AuditRule {
               + " down within a week, or each node's if they are valid for less than a week.";
       case QUORUM -> "The loss of a single manager would cost the quorum, or there is no leader.";
       case QUORUM_ZONE -> "One zone has so many of the managers that its loss costs the quorum.";
+      case AUTOLOCK -> "Autolock is on, so a lost quorum cannot be repaired by a forced cluster.";
       case DATA_LEFT_BEHIND -> "A service with a local volume can move to another node.";
       case SINGLE_PLACE -> "A service can run on only one node, or in one zone.";
       case NO_ROOM -> "Reservations do not fit after a failure.";
@@ -73,7 +75,7 @@ public enum SwarmRule implements AuditRule {
       case ADDRESSES -> RuleScope.ADDRESSES;
       case UPDATE_STUCK -> RuleScope.UPDATE;
       case UPDATE_GAP, NOT_SPREAD, SINGLE_REPLICA -> RuleScope.GAP;
-      case CERTIFICATE, NODE_DOWN, NO_HEALTH_CHECK -> RuleScope.NONE;
+      case CERTIFICATE, AUTOLOCK, NODE_DOWN, NO_HEALTH_CHECK -> RuleScope.NONE;
     };
   }
 
@@ -92,6 +94,7 @@ public enum SwarmRule implements AuditRule {
       case CERTIFICATE -> NodeHealthRules.certificates(swarm);
       case QUORUM -> QuorumRules.quorum(swarm).stream();
       case QUORUM_ZONE -> QuorumRules.zones(swarm);
+      case AUTOLOCK -> QuorumRules.autolock(swarm).stream();
       case DATA_LEFT_BEHIND -> swarm.each(PlacementRules::dataLeftBehind);
       case SINGLE_PLACE -> swarm.each(PlacementRules::singlePlace);
       case NO_ROOM -> swarm.each(PlacementRules::noRoom);
@@ -108,7 +111,7 @@ public enum SwarmRule implements AuditRule {
   }
 
   private boolean readsServices() {
-    return !EnumSet.of(CERTIFICATE, QUORUM, QUORUM_ZONE, NODE_DOWN).contains(this);
+    return !EnumSet.of(CERTIFICATE, QUORUM, QUORUM_ZONE, AUTOLOCK, NODE_DOWN).contains(this);
   }
 
   /** Returns the suspects of all rules, the worst first. Without a quorum, only that is judged. */

@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.swarm.explain.DockerFlaws;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.swarm.rehearsal.Unknowns;
@@ -25,6 +26,7 @@ import java.util.function.Function;
 /** Tries the ways to restore a lost quorum, each on its own copy of the swarm. */
 public final class QuorumRecovery {
   private static final String TITLE = "How does the swarm get its quorum back?";
+  private static final String GONE = "If they are gone for good";
 
   private QuorumRecovery() {}
 
@@ -43,11 +45,15 @@ public final class QuorumRecovery {
     List<String> down =
         state.managers().stream().filter(node -> !state.isUp(node)).map(state::name).toList();
     String count = up.size() + " of " + Prose.count(state.managers().size(), "manager") + " up";
+    Unknowns unknowns = Unknowns.of(rehearsal.scenario());
+    boolean autolock =
+        state.store().cluster().filter(one -> one.getSpec().getAutoLockManagers()).isPresent();
     JsonObject data =
         new JsonObject()
             .put("quorum", state.hasQuorum())
             .put("managersUp", up.stream().map(state::name).toList())
             .put("managersDown", down)
+            .put("autolock", autolock ? "on" : unknowns.mayAutolock() ? "unknown" : "off")
             .put("ways", List.of());
     if (state.hasQuorum()) {
       return new Advice(
@@ -76,7 +82,6 @@ public final class QuorumRecovery {
     int runCount = runs.orElseGet(() -> Runs.usualCount(state, 2));
     Function<Rehearsal, RecoveryResult> restart =
         run -> RecoveryRoutes.restart(new RecoveryAttempt(crash(run, lost)), down);
-    Unknowns unknowns = Unknowns.of(rehearsal.scenario());
     List<Block.Paragraph> caveats =
         unknowns.has(ImportGap.OTHER_NODES)
             ? List.of(
@@ -92,11 +97,11 @@ public final class QuorumRecovery {
             "If managers can be started again",
             Runs.of(rehearsal, runCount, restart),
             caveats));
-    if (state.managers().size() > 1) {
+    if (state.managers().size() > 1 && !autolock) {
       ways.add(
           new RecoveryWay(
               "force-new-cluster",
-              "If they are gone for good",
+              GONE + (unknowns.mayAutolock() ? ", and autolock is off" : ""),
               Runs.of(rehearsal.fresh(), runCount, run -> force(crash(run, lost), base)),
               caveats));
     }
@@ -115,16 +120,35 @@ public final class QuorumRecovery {
     }
     String unharmed = "Nothing is lost, and no running task stops." + unknowns.forVerdict();
     ways.forEach(way -> blocks.addAll(way.blocks(unharmed)));
+    boolean mayBeLocked = state.managers().size() > 1 && (autolock || unknowns.mayAutolock());
+    if (mayBeLocked) {
+      blocks.addAll(withAutolock(autolock));
+    }
     blocks.add(ways.getFirst().runs().basis());
     data.put("ways", ways.stream().map(RecoveryWay::json).toList()).put("runCount", runCount);
     boolean works = ways.stream().anyMatch(RecoveryWay::works);
     return new Advice(
         TITLE,
         works ? Tone.WARNING : Tone.BAD,
-        works ? verdict(state, down, base, ways) : "No way restores the quorum in the simulation.",
+        (works ? verdict(state, down, base, ways) : "No way restores the quorum in the simulation.")
+            + (mayBeLocked ? " " + warning(autolock) : ""),
         blocks,
         data.build(),
         Optional.of(ways.getLast().worst().run()));
+  }
+
+  private static String warning(boolean isKnown) {
+    return isKnown
+        ? "Do not force a new cluster, because autolock is on."
+        : "The import does not show whether autolock is on. If it is, do not force a new cluster.";
+  }
+
+  private static List<Block> withAutolock(boolean isKnown) {
+    var blocks = new ArrayList<Block>();
+    blocks.add(new Block.Heading(GONE + (isKnown ? "" : ", and autolock is on")));
+    blocks.add(new Block.Paragraph(isKnown ? Tone.BAD : Tone.WARNING, DockerFlaws.AUTOLOCK));
+    DockerFlaws.WAYS_WITH_AUTOLOCK.forEach(way -> blocks.add(new Block.Paragraph(Tone.PLAIN, way)));
+    return blocks;
   }
 
   private static Rehearsal crash(Rehearsal rehearsal, List<String> lost) {

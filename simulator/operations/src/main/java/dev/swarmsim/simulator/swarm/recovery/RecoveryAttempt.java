@@ -29,6 +29,8 @@ import java.util.concurrent.TimeUnit;
 final class RecoveryAttempt {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long MAX_ELECTION_NANOS = TimeUnit.MINUTES.toNanos(10);
+  private static final String UNLOCK_WAITS =
+      "it waits for a quorum, so continue in another terminal";
 
   private final Rehearsal rehearsal;
   private final SwarmState before;
@@ -71,11 +73,10 @@ final class RecoveryAttempt {
     rehearsal.pass(SECOND_NANOS);
     String key = before.store().cluster().orElseThrow().getUnlockKey();
     if (!key.isEmpty()) {
-      dockerAs(
-          "docker swarm unlock",
-          machine,
-          "needs the unlock key",
-          List.of("swarm", "unlock", "<<<", key));
+      commands.add(
+          new Block.Command(
+              "docker swarm unlock", "on " + machine + ": needs the unlock key; " + UNLOCK_WAITS));
+      rehearsal.unlock(machine, key);
     } else if (Unknowns.of(rehearsal.scenario()).mayAutolock()) {
       commands.add(
           new Block.Command(
@@ -83,7 +84,18 @@ final class RecoveryAttempt {
               "on "
                   + machine
                   + ": only if docker info says locked; the import does not show whether autolock"
-                  + " is on"));
+                  + " is on; "
+                  + UNLOCK_WAITS));
+    }
+  }
+
+  /** Adds a test for autolock, if the import does not show that it is off. */
+  void ruleOutAutolock(String machine) {
+    if (Unknowns.of(rehearsal.scenario()).mayAutolock()) {
+      commands.add(
+          new Block.Command(
+              "sudo grep ENCRYPTED /var/lib/docker/swarm/certificates/swarm-node.key",
+              "on " + machine + ": if this prints a line, autolock is on; then stop here"));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.placement.Constraint;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.recovery.RecoveryResult;
+import dev.swarmsim.simulator.swarm.explain.DockerFlaws;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ final class RecoveryRoutes {
     attempt.instruct(
         "make sure that the lost managers are off, not just unreachable, or you get two swarms");
     attempt.instruct("copy /var/lib/docker/swarm on " + name);
+    attempt.ruleOutAutolock(name);
     attempt.docker(
         name,
         "add --advertise-addr if it has several addresses",
@@ -109,7 +111,11 @@ final class RecoveryRoutes {
                 .toList());
     int possible =
         Math.min(attempt.before().managers().size() | 1, managers.size() + workers.size());
-    while (managers.size() < (possible % 2 == 0 ? possible - 1 : possible)) {
+    int target = possible % 2 == 0 ? possible - 1 : possible;
+    if (managers.size() < target) {
+      attempt.instruct(DockerFlaws.FIRST_ADDRESS);
+    }
+    while (managers.size() < target) {
       Node next =
           Collections.min(
               workers,

@@ -162,6 +162,11 @@ public final class Rehearsal extends SteppedRun<Rehearsal> {
         probe.world().client(path -> workspace.read(path).map(text -> keep(path, text))));
   }
 
+  /** Unlocks a manager. The command waits for a quorum, and this method does not. */
+  public void unlock(String node, String key) {
+    begin(node, List.of("swarm", "unlock", "<<<", key));
+  }
+
   private final class Events implements ClusterObserver, SwarmObserver {
 
     @Override

@@ -300,6 +300,13 @@ single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The 
   }
 
   @Test
+  void autolockIsARiskOnlyWithSeveralManagers() {
+    assertEquals(List.of("autolock:swarm"), ids(check(swarm(ZONED, "swarm update --autolock"))));
+    assertEquals(
+        List.of("quorum:swarm"), ids(check(swarm("managers: 1", "swarm update --autolock"))));
+  }
+
+  @Test
   void waiversHideFindingsAndNameThoseThatMatchNothing() {
     AuditReport report =
         check(

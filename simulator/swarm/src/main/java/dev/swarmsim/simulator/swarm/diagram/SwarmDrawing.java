@@ -60,6 +60,7 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
   private final DiagramCanvas canvas;
   private final SimWorld world;
   private final Supplier<Set<String>> silentNow;
+  private final Supplier<List<String>> lockingNow;
   private final SwarmReasons reasons;
   private final Map<String, Service> services = new TreeMap<>();
 
@@ -76,6 +77,7 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
   private boolean placementChanged;
 
   private Set<String> silentNodes = Set.of();
+  private List<String> lockingManagers = List.of();
 
   public SwarmDrawing(DiagramCanvas canvas, SimWorld world, SwarmReasons reasons) {
     this.canvas = canvas;
@@ -85,6 +87,11 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
             .queue()
             .changes()
             .keep(EnumSet.of(WorldPart.MACHINES), new Troubles(world)::silentNodes);
+    this.lockingNow =
+        world
+            .queue()
+            .changes()
+            .keep(EnumSet.of(WorldPart.MACHINES), new Troubles(world)::managersWithAutolock);
     this.reasons = reasons;
     this.workloads = canvas.workloads();
     this.rows = canvas.rows();
@@ -99,6 +106,11 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
           .ifPresent(node -> load(world.objects(node).orElseThrow(), canvas.groupOf(node)));
     }
     drawn.ifPresent(this::writeObstacles);
+    List<String> locking = lockingNow.get();
+    if (!locking.equals(lockingManagers)) {
+      lockingManagers = locking;
+      rows.set("autolock", "", locking);
+    }
   }
 
   private void writeObstacles(StoreView store) {

@@ -3,12 +3,28 @@ package dev.swarmsim.simulator.swarm.explain;
 import dev.swarmsim.simulator.explain.QuorumRepair;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.expression.Facts;
+import dev.swarmsim.simulator.world.Troubles;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The commands that repair the quorum of a swarm. */
-public record SwarmRepair(Facts facts, Infrastructure machines) implements QuorumRepair {
+public record SwarmRepair(Facts facts, Infrastructure machines, Troubles troubles)
+    implements QuorumRepair {
   private static final String FORCE = "docker swarm init --force-new-cluster";
+  private static final String FORCE_UNLESS_LOCKED =
+      "docker info | grep 'Swarm: locked' || "
+          + FORCE
+          + "  # a backup with autolock cannot be forced; unlock it if it has only one manager";
+
+  @Override
+  public List<String> insteadOfForce(String survivor) {
+    var lines = new ArrayList<String>();
+    if (troubles.managersWithAutolock().contains(survivor)) {
+      lines.add(DockerFlaws.AUTOLOCK);
+      lines.addAll(DockerFlaws.WAYS_WITH_AUTOLOCK);
+    }
+    return lines;
+  }
 
   @Override
   public List<String> force(String survivor) {
@@ -21,7 +37,7 @@ public record SwarmRepair(Facts facts, Infrastructure machines) implements Quoru
         "replace " + machine,
         "restore %s  # puts the backup into /var/lib/docker/swarm".formatted(machine),
         "sleep 5",
-        FORCE);
+        troubles.backupMayBeLocked() ? FORCE_UNLESS_LOCKED : FORCE);
   }
 
   @Override
@@ -41,7 +57,8 @@ public record SwarmRepair(Facts facts, Infrastructure machines) implements Quoru
             .limit(added)
             .toList();
     if (!workers.isEmpty()) {
-      lines.add("docker node promote " + String.join(" ", workers));
+      lines.add(
+          "docker node promote " + String.join(" ", workers) + "  # " + DockerFlaws.FIRST_ADDRESS);
     }
     if (workers.size() < added) {
       lines.add("docker swarm join-token manager  # prints the command for a new machine");

@@ -16,13 +16,17 @@ final class DaemonInfo {
   private DaemonInfo() {}
 
   static EngineInfo of(Daemon daemon) {
+    if (daemon.membership().isDetached()) {
+      return unavailable(daemon, "inactive", "", Optional.empty());
+    }
+    String address = daemon.machine().ip().current();
     if (daemon.membership().isLocked()) {
-      return unavailable(daemon, "locked", EngineErrors.LOCKED);
+      return unavailable(daemon, "locked", address, Optional.of(EngineErrors.LOCKED));
     }
     return daemon
         .membership()
         .error()
-        .map(error -> unavailable(daemon, "error", error))
+        .map(error -> unavailable(daemon, "error", address, Optional.of(error)))
         .orElseGet(() -> open(daemon));
   }
 
@@ -73,13 +77,14 @@ final class DaemonInfo {
         .toList();
   }
 
-  private static EngineInfo unavailable(Daemon daemon, String state, String error) {
+  private static EngineInfo unavailable(
+      Daemon daemon, String state, String address, Optional<String> error) {
     return new EngineInfo(
         state,
         "",
-        daemon.machine().ip().current(),
+        address,
         false,
-        Optional.of(error),
+        error,
         Optional.empty(),
         0,
         0,

@@ -28,6 +28,9 @@ import java.util.function.Supplier;
 final class NodeEngine extends LocalEngine {
   private final Daemon daemon;
 
+  /** The latest init, join, unlock or leave. */
+  private CompletableFuture<?> lastChange = CompletableFuture.completedFuture(null);
+
   NodeEngine(Daemon daemon, EngineHost host) {
     super(host);
     this.daemon = daemon;
@@ -50,6 +53,7 @@ final class NodeEngine extends LocalEngine {
       return CompletableFuture.failedFuture(new EngineLostException(hostname()));
     }
     if ((daemon.machine().saved().isEmpty() && daemon.membership().joiningAt().isEmpty())
+        || daemon.membership().isDetached()
         || daemon.membership().error().isPresent()) {
       return CompletableFuture.failedFuture(EngineErrors.notInSwarm());
     }
@@ -109,13 +113,12 @@ final class NodeEngine extends LocalEngine {
 
   @Override
   public CompletableFuture<String> swarmInit(SwarmInit request, String dataPathAddress) {
-    return operations()
-        .submitAsync(
-            () ->
-                withDataPath(
-                    dataPathAddress,
-                    request.forceNewCluster(),
-                    () -> daemon.membership().init(request)));
+    return inTurn(
+        () ->
+            withDataPath(
+                dataPathAddress,
+                request.forceNewCluster(),
+                () -> daemon.membership().init(request)));
   }
 
   /**
@@ -149,23 +152,37 @@ final class NodeEngine extends LocalEngine {
   @Override
   public CompletableFuture<NodeSpec.Role> swarmJoin(
       SwarmJoin request, String advertiseAddress, String dataPathAddress) {
-    return operations()
-        .submitAsync(
-            () ->
-                withDataPath(
-                    dataPathAddress,
-                    false,
-                    () -> daemon.membership().join(request, advertiseAddress)));
+    return inTurn(
+        () ->
+            withDataPath(
+                dataPathAddress, false, () -> daemon.membership().join(request, advertiseAddress)));
   }
 
   @Override
   public CompletableFuture<Void> swarmUnlock(String key) {
-    return operations().submitAsync(() -> daemon.membership().unlock(key));
+    return inTurn(() -> daemon.membership().unlock(key));
   }
 
   @Override
   public CompletableFuture<Void> swarmLeave(boolean force) {
-    return operations().submitAsync(() -> daemon.membership().leave(force));
+    return inTurn(() -> daemon.membership().leave(force));
+  }
+
+  /** Starts a change of the membership when the one before has ended (moby's controlMutex). */
+  private <T> CompletableFuture<T> inTurn(Supplier<CompletableFuture<T>> change) {
+    return operations()
+        .submitAsync(
+            () -> {
+              CompletableFuture<T> done =
+                  lastChange.isDone()
+                      ? change.get()
+                      : lastChange
+                          .handle((result, failure) -> 0L)
+                          .thenCompose(daemon.process()::sleep)
+                          .thenCompose(ended -> change.get());
+              lastChange = done;
+              return done;
+            });
   }
 
   private static List<LogLine> logs(Machine machine, String containerId) {

@@ -16,7 +16,6 @@ import dev.swarmsim.simulator.disk.Latency;
 import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.NodeContext;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -45,31 +44,25 @@ public final class MemberOpener {
   }
 
   /**
-   * Opens a member as the only one of its group (SwarmKit, {@code Node.restoreFromSnapshot} with
+   * Makes a stopped member the only one in its log (SwarmKit, {@code Node.restoreFromSnapshot} with
    * ForceNewCluster). Drops the entries not known to be committed, and appends the new membership
    * as a committed entry.
    *
-   * @param applied the applied index, which may be ahead of the commit index on disk; 0 if the
-   *     member was not running
+   * @param applied the applied index, which may be ahead of the commit index on disk
    */
-  public OpenedMember forceNewCluster(MemberId id, String group, Member self, long applied) {
-    return open(id, group, state -> alone(state, self, applied));
-  }
-
-  private static DurableState alone(DurableState state, Member self, long applied) {
-    long base = state.snapshot().map(snapshot -> snapshot.last().index()).orElse(0L);
-    long commit = Math.max(Math.max(base, applied), state.hardState().commit());
-    var entries = new ArrayList<Entry>();
-    for (Entry entry : state.entries()) {
-      if (entry.index() <= commit) {
-        entries.add(entry);
-      }
+  public static void dropOthers(Machine machine, Member self, long applied) {
+    WriteAheadLog.Opened opened = openLog(machine, self.id());
+    try (WriteAheadLog log = opened.log()) {
+      DurableState state = opened.state();
+      long base = state.snapshot().map(snapshot -> snapshot.last().index()).orElse(0L);
+      long index = Math.max(Math.max(base, applied), state.hardState().commit()) + 1;
+      long term = state.hardState().term() + 1;
+      var alone = new Entry(index, term, new Entry.Membership(Configuration.of(List.of(self))));
+      var hardState = new HardState(term, Optional.empty(), index);
+      log.write(
+          new Effect.Persist(1, Optional.of(hardState), Optional.empty(), List.of(alone), true));
+      log.sync();
     }
-    long term = state.hardState().term() + 1;
-    long index = commit + 1;
-    entries.add(new Entry(index, term, new Entry.Membership(Configuration.of(List.of(self)))));
-    return new DurableState(
-        new HardState(term, Optional.empty(), index), state.snapshot(), entries);
   }
 
   /**

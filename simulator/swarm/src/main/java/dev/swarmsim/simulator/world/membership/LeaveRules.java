@@ -12,9 +12,6 @@ final class LeaveRules {
 
   /** Returns the error that prevents leaving; empty if the node may leave. */
   static Optional<EngineException> error(ManagerContext daemon, boolean locked) {
-    if (daemon.machine().saved().isEmpty()) {
-      return Optional.of(EngineErrors.notPartOfSwarm());
-    }
     if (locked) {
       return Optional.of(EngineErrors.lockedLeaves());
     }

@@ -197,20 +197,8 @@ final class RaftJoin {
 
   /** Starts the manager as the first member of a new group. */
   void bootstrap(MemberId id, String group, SavedNode self) {
-    startManager(opener.bootstrap(id, group, member(id, self)));
-  }
-
-  /**
-   * Starts the manager as the only member, for {@code --force-new-cluster}.
-   *
-   * @param applied the applied index of the previous manager on this node
-   */
-  void forceNewCluster(MemberId id, String group, SavedNode self, long applied) {
-    startManager(opener.forceNewCluster(id, group, member(id, self), applied));
-  }
-
-  private Member member(MemberId id, SavedNode self) {
-    return new Member(id, daemon.machine().address(), self.nodeId());
+    var first = new Member(id, daemon.machine().address(), self.nodeId());
+    startManager(opener.bootstrap(id, group, first));
   }
 
   private void startManager(OpenedMember opened) {

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.world.membership;
 
+import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.storage.CorruptLogException;
 import dev.swarmsim.raft.storage.DiskException;
@@ -16,9 +17,9 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.SwarmInit;
-import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.world.manager.ControlGateway;
 import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.manager.MemberOpener;
 import dev.swarmsim.simulator.world.node.NodeCertificate;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.List;
@@ -35,11 +36,11 @@ public final class SwarmBootstrap {
 
   private final MembershipContext daemon;
   private final RaftJoin raftJoin;
-  private final Runnable leave;
+  private final SwarmMembership membership;
   private SwarmInit request = SwarmInit.DEFAULT;
 
-  SwarmBootstrap(MembershipContext daemon, RaftJoin raftJoin, Runnable leave) {
-    this.leave = leave;
+  SwarmBootstrap(MembershipContext daemon, RaftJoin raftJoin, SwarmMembership membership) {
+    this.membership = membership;
     this.daemon = daemon;
     this.raftJoin = raftJoin;
   }
@@ -63,13 +64,6 @@ public final class SwarmBootstrap {
   /** Validates the request as Docker does and creates the swarm; completes with the node id. */
   CompletableFuture<String> init(SwarmInit requested) {
     Optional<SavedNode> saved = daemon.machine().saved();
-    if (saved.isPresent() && !requested.forceNewCluster()) {
-      return CompletableFuture.failedFuture(EngineErrors.alreadyInSwarm());
-    }
-    // A manager that is still joining the Raft group, or was removed from it, has no log to keep.
-    if (saved.isPresent() && (!saved.get().manager() || saved.get().raftId() == 0)) {
-      return CompletableFuture.failedFuture(EngineErrors.worker());
-    }
     Optional<EngineException> error = error(requested);
     if (error.isPresent()) {
       return CompletableFuture.failedFuture(error.get());
@@ -89,23 +83,14 @@ public final class SwarmBootstrap {
         createCluster();
       }
     } catch (CorruptLogException | DiskException e) {
-      rollBack(saved, e.getMessage());
+      // A node that was in a swarm keeps its state, but its manager has stopped.
+      daemon.machine().saved(saved);
+      daemon.fail(e.getMessage());
       return CompletableFuture.failedFuture(EngineErrors.noRaftNode(e.getMessage()));
     }
-    return awaitLeadership().thenCompose(this::applySettings);
-  }
-
-  /**
-   * Restores the saved state after the new log could not be written. If the node was already in a
-   * swarm, its swarm component fails, because the old manager has stopped.
-   */
-  private void rollBack(Optional<SavedNode> saved, String why) {
-    daemon.machine().saved(saved);
-    saved.ifPresent(
-        node -> {
-          daemon.world().groups().join(new MemberId(node.raftId()), node.group());
-          daemon.fail(why);
-        });
+    return membership.isDetached()
+        ? CompletableFuture.failedFuture(EngineErrors.locked())
+        : awaitLeadership().thenCompose(this::applySettings);
   }
 
   private Optional<EngineException> error(SwarmInit requested) {
@@ -153,22 +138,20 @@ public final class SwarmBootstrap {
   }
 
   private void forceNewCluster(SavedNode saved) {
-    List<Long> dropped = daemon.manager().map(Manager::otherMembers).orElse(List.of());
-    long applied = daemon.manager().map(manager -> manager.raft().appliedIndex()).orElse(0L);
-    daemon.manager().ifPresent(Manager::stop);
-    var id = new MemberId(saved.raftId());
-    String group = daemon.world().groups().succeed(id, saved.group());
+    Manager old = daemon.manager().orElseThrow();
+    membership.stopToForce();
+    if (membership.isDetached()) {
+      return;
+    }
+    var self = new Member(old.id(), daemon.machine().address(), saved.nodeId());
+    MemberOpener.dropOthers(daemon.machine(), self, old.raft().appliedIndex());
     SavedNode alone =
         saved
-            .withMember(id.value(), group)
+            .withMember(saved.raftId(), daemon.world().groups().succeed(old.id(), saved.group()))
             .withManagers(List.of(peer(saved.nodeId())))
-            .withRemoved(dropped);
+            .withRemoved(old.otherMembers());
     daemon.machine().saved(Optional.of(alone));
-    // Docker restarts the node's components for this, and its containers with them.
-    daemon.stopAgent();
-    var unused = daemon.machine().containers().tasks().end(ContainerRuntime.KILLED);
-    raftJoin.forceNewCluster(id, group, alone, applied);
-    daemon.startAgent(ContainerRuntime.KILLED);
+    membership.startWithAnyCertificate(alone);
   }
 
   /** Completes when this manager is leader and its node object exists. */
@@ -203,7 +186,7 @@ public final class SwarmBootstrap {
         .thenApply(reply -> nodeId)
         .exceptionallyCompose(
             failure -> {
-              leave.run();
+              membership.leaveSwarm();
               return CompletableFuture.failedFuture(settingsError(failure));
             });
   }

@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
-import dev.swarmsim.simulator.world.manager.ControlGateway;
+import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.SavedNode;
@@ -30,13 +30,20 @@ public final class SwarmMembership {
   private static final String CERTIFICATE_ERROR =
       "error while loading TLS certificate in /var/lib/docker/swarm/certificates/swarm-node.crt: ";
 
+  private enum Lock {
+    OPEN,
+    WAITING,
+    /** A forced cluster has failed. The daemon has no node, but the encrypted state is on disk. */
+    DETACHED
+  }
+
   private final MembershipContext daemon;
   private final SwarmSupervisor supervisor;
   private final RaftJoin raftJoin;
   private final SwarmBootstrap bootstrap;
   private final JoinClient joinClient;
   private final JoinProxy joinProxy;
-  private boolean locked;
+  private Lock lock = Lock.OPEN;
 
   /** Whether the node was already in a swarm when the daemon started. */
   private boolean resumed;
@@ -47,7 +54,7 @@ public final class SwarmMembership {
   public SwarmMembership(MembershipContext daemon) {
     this.daemon = daemon;
     this.raftJoin = new RaftJoin(daemon);
-    this.bootstrap = new SwarmBootstrap(daemon, raftJoin, this::leaveSwarm);
+    this.bootstrap = new SwarmBootstrap(daemon, raftJoin, this);
     this.joinClient = new JoinClient(daemon, raftJoin);
     this.joinProxy = new JoinProxy(daemon);
     this.supervisor = new SwarmSupervisor(daemon.process(), this::restartComponents);
@@ -69,11 +76,8 @@ public final class SwarmMembership {
             saved -> {
               lostContainers = lost;
               resumed = true;
-              locked = saved.manager() && !saved.lock().key().isEmpty();
-              daemon.machine().host().reportChange();
-              if (locked) {
-                // Until now the checks have counted it among the managers that can vote.
-                daemon.world().changed();
+              if (saved.hasAutolock()) {
+                setLock(Lock.WAITING);
               } else {
                 startComponents(saved);
               }
@@ -88,8 +92,13 @@ public final class SwarmMembership {
             .flatMap(own -> own.validationError(saved.nodeId(), daemon.process().wallNanos()));
     if (invalid.isPresent()) {
       reportFailure(CERTIFICATE_ERROR + invalid.get(), false);
-      return;
+    } else {
+      startWithAnyCertificate(saved);
     }
+  }
+
+  /** A forced cluster accepts an expired certificate (SwarmKit, {@code LoadSecurityConfig}). */
+  void startWithAnyCertificate(SavedNode saved) {
     if (saved.manager()) {
       raftJoin.resume(saved);
     }
@@ -145,21 +154,29 @@ public final class SwarmMembership {
 
   // ---- Autolock
 
-  /** Returns whether the node waits for its unlock key; neither its manager nor its agent runs. */
+  /** Returns whether the node lacks its unlock key; neither its manager nor its agent runs. */
   public boolean isLocked() {
-    return locked;
+    return lock != Lock.OPEN;
   }
 
-  /**
-   * Unlocks the node. Completes when it knows a leader or has a dispatcher session, or else after
-   * 20 s, for example if the other managers are still locked.
-   */
+  /** Returns whether a locked node claims to be in no swarm, until its daemon restarts. */
+  public boolean isDetached() {
+    return lock == Lock.DETACHED;
+  }
+
+  private void setLock(Lock now) {
+    lock = now;
+    daemon.machine().host().reportChange();
+    daemon.world().changed();
+  }
+
+  /** Unlocks the node. Completes when it is active, so not before there is a quorum. */
   public CompletableFuture<Void> unlock(String text) {
     Optional<SavedNode> saved = daemon.machine().saved();
-    if (saved.isEmpty()) {
+    if (saved.isEmpty() || isDetached()) {
       return CompletableFuture.failedFuture(EngineErrors.notInSwarm());
     }
-    if (!locked) {
+    if (!isLocked()) {
       return CompletableFuture.failedFuture(EngineErrors.notLocked());
     }
     Optional<UnlockKey> key = UnlockKey.parse(text);
@@ -169,26 +186,21 @@ public final class SwarmMembership {
     if (!key.get().text().equals(saved.get().lock().key())) {
       return CompletableFuture.failedFuture(EngineErrors.wrongUnlockKey());
     }
-    locked = false;
-    daemon.machine().host().reportChange();
+    setLock(Lock.OPEN);
     startComponents(saved.get());
-    daemon.world().changed();
-    if (error().isPresent()) {
-      return CompletableFuture.failedFuture(
-          new EngineException(500, "swarm component could not be started: " + error().get()));
-    }
     var done = new CompletableFuture<Void>();
-    awaitLeader(done, daemon.nowNanos() + ControlGateway.TIMEOUT_NANOS);
+    awaitActive(done);
     return done;
   }
 
-  private void awaitLeader(CompletableFuture<Void> done, long deadlineNanos) {
-    if (daemon.manager().flatMap(Manager::leaderAddress).isPresent()
-        || daemon.agentWasInSession()
-        || daemon.nowNanos() >= deadlineNanos) {
+  private void awaitActive(CompletableFuture<Void> done) {
+    if (error().isPresent()) {
+      done.completeExceptionally(
+          new EngineException(500, "swarm component could not be started: " + error().get()));
+    } else if (isActive()) {
       done.complete(null);
     } else {
-      daemon.process().after(POLL_NANOS, () -> awaitLeader(done, deadlineNanos));
+      daemon.process().after(POLL_NANOS, () -> awaitActive(done));
     }
   }
 
@@ -200,20 +212,43 @@ public final class SwarmMembership {
   }
 
   public CompletableFuture<String> init(SwarmInit request) {
-    if (joiningAt().isPresent()) {
-      return CompletableFuture.failedFuture(
-          request.forceNewCluster() ? EngineErrors.worker() : EngineErrors.alreadyInSwarm());
+    if (isDetached()) {
+      return failEncrypted(!request.forceNewCluster());
     }
-    if (error().isPresent() && request.forceNewCluster()) {
-      return CompletableFuture.failedFuture(EngineErrors.worker());
+    boolean inSwarm = joiningAt().isPresent() || daemon.machine().saved().isPresent();
+    if (inSwarm && !request.forceNewCluster()) {
+      return CompletableFuture.failedFuture(EngineErrors.alreadyInSwarm());
     }
-    return locked && request.forceNewCluster()
-        ? CompletableFuture.failedFuture(EngineErrors.locked())
+    return inSwarm && daemon.manager().isEmpty()
+        ? CompletableFuture.failedFuture(EngineErrors.worker())
         : bootstrap.init(request);
   }
 
   public CompletableFuture<NodeSpec.Role> join(SwarmJoin request, String advertiseAddress) {
-    return joinClient.join(request, advertiseAddress);
+    return isDetached() ? failEncrypted(true) : joinClient.join(request, advertiseAddress);
+  }
+
+  /** Fails to start on encrypted state. Docker erases what a failed init or join leaves behind. */
+  private <T> CompletableFuture<T> failEncrypted(boolean erases) {
+    if (erases) {
+      leaveSwarm();
+    }
+    return CompletableFuture.failedFuture(EngineErrors.locked());
+  }
+
+  /**
+   * Stops the node and its containers for a forced cluster. Docker then starts it without the
+   * unlock key, so a manager with autolock stays stopped (moby issue 36852).
+   */
+  void stopToForce() {
+    raftJoin.stop();
+    daemon.stopAgent();
+    var unused = daemon.machine().containers().tasks().end(ContainerRuntime.KILLED);
+    lostContainers = ContainerRuntime.KILLED;
+    if (daemon.machine().saved().orElseThrow().hasAutolock()) {
+      daemon.process().after(0, this::resetConnections);
+      setLock(Lock.DETACHED);
+    }
   }
 
   // ---- Role changes
@@ -250,10 +285,11 @@ public final class SwarmMembership {
       joinClient.cancel();
       return CompletableFuture.completedFuture(null);
     }
-    Optional<EngineException> error =
-        LeaveRules.error(daemon, locked)
-            .filter(why -> !force || daemon.machine().saved().isEmpty());
-    if (error.isPresent()) {
+    if (daemon.machine().saved().isEmpty() || isDetached()) {
+      return CompletableFuture.failedFuture(EngineErrors.notPartOfSwarm());
+    }
+    Optional<EngineException> error = LeaveRules.error(daemon, isLocked());
+    if (error.isPresent() && !force) {
       return CompletableFuture.failedFuture(error.get());
     }
     leaveSwarm();
@@ -263,8 +299,7 @@ public final class SwarmMembership {
   /** Stops the manager and the agent, and discards the node's swarm state and tasks. */
   void leaveSwarm() {
     boolean wasManager = daemon.isManager();
-    locked = false;
-    daemon.machine().host().reportChange();
+    lock = Lock.OPEN;
     resumed = false;
     supervisor.reset();
     raftJoin.stop();

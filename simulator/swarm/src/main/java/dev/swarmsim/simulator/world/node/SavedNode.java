@@ -53,6 +53,11 @@ public record SavedNode(
     return role == NodeSpec.Role.MANAGER;
   }
 
+  /** Returns whether the node needs the unlock key to start. */
+  public boolean hasAutolock() {
+    return manager() && !lock.key().isEmpty();
+  }
+
   /**
    * Changes the role and clears the Raft id and the lock, since a worker stores nothing to protect.
    */

@@ -124,6 +124,47 @@ class AutolockTest {
     assertTrue(printed.contains("\n    " + shown + "\n"), printed);
   }
 
+  @Test
+  void forcedClusterFailsAndTakesTheManagerOutOfService() {
+    swarm.rejects("m1", "swarm init --force-new-cluster", LOCKED);
+
+    swarm.shows("m1", "info", " Swarm: inactive\n");
+    swarm.rejects("m1", "swarm init --force-new-cluster", LOCKED);
+    swarm.rejects("m1", "swarm unlock <<< " + key, "not part of a swarm");
+    swarm.rejects("m1", "swarm leave --force", "not part of a swarm");
+    restart("m1");
+    swarm.rejects("m1", "swarm init --force-new-cluster", "not a swarm manager");
+    swarm.docker("m1", "swarm unlock <<< " + key);
+    swarm.shows("m1", "node ls", "Leader");
+  }
+
+  @Test
+  void initAfterAFailedForceErasesTheData() {
+    swarm.rejects("m1", "swarm init --force-new-cluster", LOCKED);
+
+    swarm.rejects("m1", "swarm init", LOCKED);
+
+    restart("m1");
+    swarm.shows("m1", "info", " Swarm: inactive\n");
+  }
+
+  @Test
+  void unlockWaitsForAQuorumAndLeaveWaitsForIt() {
+    Swarm.holds(
+        "managers: 3",
+        """
+        steps:
+          - {at: 5s, on: m1, docker: swarm update --autolock}
+          - {at: 6s, on: m1, docker: swarm unlock-key -q, as: KEY}
+          - {at: 10s, crash: [m1, m2, m3], for: 5s}
+          - {at: 20s, on: m1, docker: swarm unlock <<< $KEY}
+          - {at: 30s, on: m1, docker: swarm leave --force}
+          - {at: 110s, on: m1, docker: info, shows: "Swarm: pending"}
+          - {at: 120s, on: m2, docker: swarm unlock <<< $KEY, may-fail: true}
+          - {at: 180s, on: m1, docker: info, shows: "Swarm: inactive"}
+        """);
+  }
+
   private void restart(String node) {
     swarm.stage().crash(List.of(node));
     swarm.pass(3);
