@@ -287,7 +287,7 @@ test("the editor marks an error at its line as plain text, and checks a scenario
   }, await find("#editor select"));
   await click("#editor button", "Check");
   const [, hash] = readFileSync(new URL("../../../../README.md", import.meta.url), "utf8").match(/, trace (\w+)/);
-  await find("#editor", `passes: 6 of 6 expectations held; 20 built-in checks passed. Trace hash: ${hash}`);
+  await find("#editor", `passes: 6 of 6 expectations held; 21 built-in checks passed. Trace hash: ${hash}`);
   await click("#editor button", "Play");
   await find("#log", "web");
 });

@@ -126,9 +126,9 @@ class InspectAndStepTest {
             .type("step", SCENARIO);
 
     List<String> last = result.out().lines().toList().reversed();
-    assertEquals("no match before the end of the run; still at #247", last.get(1));
-    assertEquals("no match before the end of the run; still at #247", last.get(2));
-    assertTrue(last.getFirst().startsWith("#248  "), last.getFirst());
+    assertEquals("no match before the end of the run; still at #235", last.get(1));
+    assertEquals("no match before the end of the run; still at #235", last.get(2));
+    assertTrue(last.getFirst().startsWith("#236  "), last.getFirst());
     assertEquals(0, result.exitCode());
   }
 

@@ -25,10 +25,11 @@ class CompareCommandTest {
   void tableContinuesUntilKubernetesReplacesThePods() {
     String table = shell.type("compare", WORKER_LOST).out();
 
+    // The last heartbeat was up to 5.5 s ago and expires after 15 s; a restart then waits 5 s.
     assertTrue(
         table.matches(
-            "(?s).*w1 is Down.*the run ends.*\\+34\\d s +new pods.*short of replicas +█ 16 s +█{16}"
-                + " 34\\d s.*"),
+            "(?s).*w1 is Down.*the run ends.*\\+34\\d s +new pods.*short of replicas +█"
+                + " (1[5-9]|2[0-3]) s +█{16} 34\\d s.*"),
         table);
   }
 

@@ -5,7 +5,7 @@
       <property name="seed" value="42"/>
       <property name="traceHash" value="0123456789abcdef"/>
       <property name="commit" value="COMMIT"/>
-      <property name="tested" value="it has no expectations; 1 built-in check failed, 19 switched off"/>
+      <property name="tested" value="it has no expectations; 1 built-in check failed, 20 switched off"/>
       <property name="warnings" value=""/>
       <property name="virtualSeconds" value="10"/>
     </properties>

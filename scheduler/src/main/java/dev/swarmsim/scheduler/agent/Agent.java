@@ -72,6 +72,11 @@ public final class Agent {
     this.tasks = new NodeTasks(state.tasks(), this::effect, reporter::changed, wallOffset);
   }
 
+  /** Sets the address of the manager on this node; empty while none runs. */
+  public void localManager(Optional<String> address) {
+    session.localManager(address);
+  }
+
   /** Returns the state that would be on disk if the process ended now. */
   public AgentState saved() {
     return new AgentState(role, session.managers(), tasks.tasks());

@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 /**
  * Finds the leader and maintains the agent's session with its dispatcher. After any failure (an
  * error reply, a 5 s timeout or a broken connection) it backs off and retries with a random
- * manager.
+ * manager, or with the one on its own node (SwarmKit, {@code connectionbroker.Select}).
  */
 final class DispatcherClient {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -27,6 +27,7 @@ final class DispatcherClient {
   private final Consumer<AgentEffect> effects;
   private NodeDescription description;
   private List<Peer> managers;
+  private Optional<String> localManager = Optional.empty();
   private String lastSessionId = "";
   private Phase phase = new Phase.Waiting(0);
 
@@ -80,6 +81,10 @@ final class DispatcherClient {
     managers = now;
   }
 
+  void localManager(Optional<String> address) {
+    localManager = address;
+  }
+
   long deadlineNanos() {
     return switch (phase) {
       case Phase.Waiting waiting -> waiting.untilNanos();
@@ -93,7 +98,7 @@ final class DispatcherClient {
       return;
     }
     switch (phase) {
-      case Phase.Waiting waiting -> requestFromRandomManager(nowNanos);
+      case Phase.Waiting waiting -> requestFromAnyManager(nowNanos);
       case Phase.Requesting requesting -> fail(nowNanos);
       case Phase.Open open -> {
         if (open.heartbeatInFlight()) {
@@ -179,8 +184,10 @@ final class DispatcherClient {
     phase = new Phase.Waiting(nowNanos + backOff.failed());
   }
 
-  private void requestFromRandomManager(long nowNanos) {
-    if (managers.isEmpty()) {
+  private void requestFromAnyManager(long nowNanos) {
+    if (localManager.isPresent()) {
+      requestSession(nowNanos, localManager.get(), false);
+    } else if (managers.isEmpty()) {
       fail(nowNanos);
     } else {
       requestSession(nowNanos, managers.get(random.nextInt(managers.size())).getAddress(), false);

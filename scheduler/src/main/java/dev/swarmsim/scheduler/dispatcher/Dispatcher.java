@@ -3,6 +3,7 @@ package dev.swarmsim.scheduler.dispatcher;
 import dev.swarmsim.scheduler.leader.ControlLoop;
 import dev.swarmsim.scheduler.leader.MemberList;
 import dev.swarmsim.scheduler.leader.Transactor;
+import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.SwarmMessage.AssignmentsAck;
 import dev.swarmsim.scheduler.model.SwarmMessage.HeartbeatRequest;
 import dev.swarmsim.scheduler.model.SwarmMessage.SessionRequest;
@@ -82,13 +83,25 @@ public final class Dispatcher implements ControlLoop {
                       .open(change.object().getNodeId())
                       .ifPresent(session -> tasks.changed(nowNanos, session, change)));
       if (event.kind() == ObjectKind.NODE) {
-        sessions.nodeChanged(event.as(ObjectKind.NODE));
+        nodeChanged(event.as(ObjectKind.NODE));
       }
       clusterChanged |= event.kind() == ObjectKind.CLUSTER;
     }
     if (clusterChanged) {
       sessions.clusterInfoChanged();
     }
+  }
+
+  /**
+   * A removed node that is still connected stops its tasks. In SwarmKit its stream of assignments
+   * lasts until its next heartbeat is rejected, and the orchestrators end its tasks before that.
+   */
+  private void nodeChanged(StoreEvent<Node> change) {
+    String nodeId = change.object().getId();
+    if (change.after().isEmpty()) {
+      sessions.open(nodeId).ifPresent(session -> tasks.revokeAll(nodeId, session));
+    }
+    sessions.nodeChanged(change);
   }
 
   /** Notifies all agents if the list of managers changed. */

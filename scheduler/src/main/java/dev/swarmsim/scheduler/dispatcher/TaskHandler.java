@@ -44,6 +44,12 @@ final class TaskHandler {
     assign(nodeId, session, session.assignments().complete(tasksOf(nodeId)));
   }
 
+  /** Sends an empty assignment set. */
+  void revokeAll(String nodeId, AgentSession session) {
+    flushes.cancel(nodeId);
+    assign(nodeId, session, session.assignments().complete(List.of()));
+  }
+
   /** Queues a task change for the session of the task's node. */
   void changed(long nowNanos, AgentSession session, StoreEvent<Task> change) {
     Task task = change.object();

@@ -17,4 +17,9 @@ public interface StateDirectory {
 
   /** Deletes the state. Its daemon must not run. */
   void remove();
+
+  /** Returns whether it comes from a copy that lacks what its member has done since. */
+  default boolean isOutdated() {
+    return true;
+  }
 }

@@ -137,6 +137,36 @@ public final class EngineErrors {
     return new EngineException(SERVER_ERROR, "invalid join token");
   }
 
+  /** One side of a new connection has rejected the other's certificate. */
+  public static EngineException handshakeFailed(String error) {
+    return new EngineException(
+        UNAVAILABLE,
+        "rpc error: code = Unavailable desc = connection error: desc = \"transport:"
+            + " authentication handshake failed: "
+            + error
+            + "\"");
+  }
+
+  /** A node that was removed with {@code docker node rm} has called a manager. */
+  public static EngineException removedFromSwarm(String nodeId) {
+    return control(
+        ControlError.newBuilder()
+            .setCode(ControlError.Code.PERMISSION_DENIED)
+            .setMessage("Permission denied: node " + nodeId + " was removed from swarm")
+            .build());
+  }
+
+  /** The leader cannot call a node that asks to join the Raft group. */
+  public static EngineException unreachableMember() {
+    return control(
+        ControlError.newBuilder()
+            .setCode(ControlError.Code.UNKNOWN)
+            .setMessage(
+                "could not connect to prospective new cluster member using its advertised address: "
+                    + deadlineExceeded().getMessage())
+            .build());
+  }
+
   /** The node is locked. */
   public static EngineException locked() {
     return new EngineException(UNAVAILABLE, LOCKED);

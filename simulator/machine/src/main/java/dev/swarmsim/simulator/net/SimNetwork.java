@@ -279,6 +279,16 @@ public final class SimNetwork {
     link(from, to).rejecting = rejects;
   }
 
+  /** Returns whether a fault rejects a connection that is computed and not sent, and counts it. */
+  public boolean rejectsConnection(String from, String to) {
+    Link link = link(from, to);
+    if (link.rejecting) {
+      link.rejected++;
+      link.obstructedNanos = queue.nowNanos();
+    }
+    return link.rejecting;
+  }
+
   /** Returns a machine's local clock. */
   public LocalClock clock(String host) {
     return host(host).clock;

@@ -16,7 +16,10 @@ public final class DefaultCampaign {
   /** The name that selects it on the command line, in place of a file. */
   public static final String NAME = "default-campaign";
 
-  /** The name of its counterpart for Kubernetes. */
+  /** The name of the campaign for the members of a swarm, and for its repairs. */
+  public static final String MANAGERS = "managers-campaign";
+
+  /** The name of the default's counterpart for Kubernetes. */
   public static final String KUBERNETES = "kubernetes-campaign";
 
   /** The name of the campaign for the members of etcd, and for restores. */
@@ -26,7 +29,7 @@ public final class DefaultCampaign {
   public static final String KUBEADM = "kubeadm-campaign";
 
   /** The names of all built-in campaigns. */
-  public static final List<String> NAMES = List.of(NAME, KUBERNETES, ETCD, KUBEADM);
+  public static final List<String> NAMES = List.of(NAME, MANAGERS, KUBERNETES, ETCD, KUBEADM);
 
   private DefaultCampaign() {}
 

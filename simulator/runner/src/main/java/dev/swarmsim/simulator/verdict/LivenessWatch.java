@@ -125,7 +125,7 @@ final class LivenessWatch {
               .formatted(String.join(", ", managers)));
     } else if (now >= plan.endNanos() && !convergence.canConnect(managers)) {
       excuse(
-          "one of %s has an invalid certificate, a new address or another cluster: no progress is expected"
+          "one of %s is locked, or has an invalid certificate, a new address, no member or another cluster: no progress is expected"
               .formatted(String.join(", ", managers)));
     } else if (now >= plan.endNanos()) {
       ledger.decide(

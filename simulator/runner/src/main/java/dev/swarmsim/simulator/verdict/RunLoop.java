@@ -62,7 +62,7 @@ final class RunLoop {
     this.context = stage.commands().stepContext();
     this.infrastructure = stage.cluster().infrastructure();
     this.endsNanos = endsNanos;
-    this.budget = new EventBudget(scenario.limits());
+    this.budget = new EventBudget(scenario.limits(), scenario.cluster().nodes().size());
     this.steps = runner(context);
 
     ledger.onFailure(stage.cluster().setup().events()::checkFailed);
@@ -172,6 +172,14 @@ final class RunLoop {
     if (budget.isExceeded(queue.nowNanos(), queue.executed())) {
       giveUp(
           "limits", String.format(Locale.ROOT, "more than %d events", scenario.limits().events()));
+    } else if (budget.isStorm(queue.nowNanos(), queue.executed())) {
+      giveUp(
+          "limits",
+          String.format(
+              Locale.ROOT,
+              "a storm of more than %d events within one virtual second; if the scenario is that"
+                  + " busy, raise the key \"limits\", and otherwise report it as a bug",
+              budget.maxEventsPerSecond()));
     }
   }
 

@@ -87,14 +87,6 @@ class FalseAlarmTest {
             "events",
             new SourceBug("raft", "dev.swarmsim.raft.Progress", "window.rejected();", "")),
         fix(
-            "former-member-id",
-            "service create",
-            new SourceBug(
-                "simulator/swarm",
-                "dev.swarmsim.simulator.world.membership.RaftJoin",
-                "isOfLaterLeader(envelope.message(), running.raft().term())",
-                "true")),
-        fix(
             "paused-slow-majority",
             "no leader",
             new SourceBug(

@@ -60,20 +60,20 @@ class ObserverTest {
     assertEquals(
         """
         attached 1 d02a1600
-        clientEnded 8 6a11edff
-        committed 38 8a954775
-        controlled 23 78ee71e8
-        delivered 549 115d03a1
-        dockerEnded 2 cd7e31a7
+        clientEnded 8 377c5c81
+        committed 38 e6da10dc
+        controlled 23 b5a1a509
+        delivered 562 f5f053e9
+        dockerEnded 2 12eb76aa
         faultBegan 4 3e58eb75
         faultEnded 2 436d1aa0
         fileRead 1 e8353c5d
-        logged 36 5190235f
-        recorded 1214 b6ecdfb3
-        started 4 6061864c
-        stepped 602 cd311191
-        worldChanged 9 63e06114
-        all 2493 8bb3f4c8
+        logged 36 b6759e82
+        recorded 1250 84758944
+        started 4 010663b1
+        stepped 625 45687c9d
+        worldChanged 9 1827e9cd
+        all 2565 485f88db
         """,
         events.summary());
   }
@@ -95,19 +95,19 @@ class ObserverTest {
     assertEquals(
         """
         attached 1 d02a1600
-        clientEnded 5 e2d1d10e
-        committed 17 b65b46d0
-        controlled 15 5c509832
-        delivered 314 ad8d167a
-        dockerEnded 1 49e58e87
+        clientEnded 5 775772f8
+        committed 17 1adbc7c1
+        controlled 15 d057822b
+        delivered 347 856f4624
+        dockerEnded 1 803e4e4a
         faultBegan 3 edd6783a
         faultEnded 2 436d1aa0
-        logged 21 a7a7bce8
-        recorded 674 5b07b9d9
+        logged 21 f1f8b7da
+        recorded 732 34d887f8
         started 1 a9df2602
-        stepped 330 f281e367
-        worldChanged 5 ba3af1f6
-        all 1389 5cd5a29b
+        stepped 355 1a26693f
+        worldChanged 5 25f0cd78
+        all 1505 49f5b4b9
         """,
         events.summary());
   }
@@ -127,18 +127,18 @@ class ObserverTest {
     assertEquals(
         """
         attached 1 d02a1600
-        committed 36 21d35ce2
-        controlled 21 f669ed8e
-        delivered 529 3fcf7eb5
-        dockerEnded 2 cd7e31a7
+        committed 36 18b55c08
+        controlled 21 18f29908
+        delivered 542 cbe32259
+        dockerEnded 2 12eb76aa
         faultBegan 4 3e58eb75
         faultEnded 2 436d1aa0
-        logged 36 3b3eadb2
-        recorded 1160 316b4467
-        started 4 6061864c
-        stepped 578 a0e7d4c6
-        worldChanged 8 b61a1322
-        all 2381 a58a03bb
+        logged 36 b29400ca
+        recorded 1196 77c12347
+        started 4 010663b1
+        stepped 601 a5b7bef4
+        worldChanged 8 3c92630b
+        all 2453 1b74e60e
         """,
         events.summary());
   }

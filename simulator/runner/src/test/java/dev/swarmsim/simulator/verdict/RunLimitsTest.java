@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.ClusterFormationException;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
@@ -13,6 +14,7 @@ import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Limits;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.time.EventQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class RunLimitsTest {
   @Test
   void defaultEventLimitAppliesToEachDay() {
-    var budget = new EventBudget(Limits.STANDARD);
+    var budget = new EventBudget(Limits.STANDARD, 1);
     for (long day = 1; day <= 400; day++) {
       assertFalse(budget.isExceeded(TimeUnit.DAYS.toNanos(day), day * 1_000_000));
     }
@@ -29,7 +31,26 @@ class RunLimitsTest {
 
   @Test
   void explicitEventLimitAppliesToTheWholeRun() {
-    assertTrue(new EventBudget(new Limits(10)).isExceeded(TimeUnit.DAYS.toNanos(3), 11));
+    assertTrue(new EventBudget(new Limits(10), 1).isExceeded(TimeUnit.DAYS.toNanos(3), 11));
+  }
+
+  @Test
+  void stormWithinOneSecondEndsTheRunAsAFailure() throws ScenarioException {
+    var run = ScenarioRun.open(read("cluster: {managers: 1}\nends: 10s"), RunSettings.DEFAULT);
+    storm(run.stage().cluster().infrastructure().queue());
+
+    long steps = 0;
+    while (run.step()) {
+      steps++;
+    }
+
+    String failure = run.end().failure().orElseThrow().text();
+    assertTrue(failure.contains("a storm of more than 1002000 events"), failure);
+    assertTrue(steps < 1_100_000, steps + " steps");
+  }
+
+  private static void storm(EventQueue queue) {
+    queue.after(1, () -> storm(queue));
   }
 
   @Test

@@ -70,9 +70,9 @@ class RunVerdictTest {
       delimiter = '|',
       textBlock =
           """
-          swarm      | ends: 10s                                                   | passed    | it has no expectations; 20 built-in checks passed
-          swarm      | expect: {always: [log-matching]}                            | passed    | it has no expectations; 1 built-in check passed, 19 switched off
-          swarm      | expect: {never: [{that: running(nginx) > 0}]}               | passed    | 0 of 1 expectation held, 1 not tested; 20 built-in checks passed
+          swarm      | ends: 10s                                                   | passed    | it has no expectations; 21 built-in checks passed
+          swarm      | expect: {always: [log-matching]}                            | passed    | it has no expectations; 1 built-in check passed, 20 switched off
+          swarm      | expect: {never: [{that: running(nginx) > 0}]}               | passed    | 0 of 1 expectation held, 1 not tested; 21 built-in checks passed
           kubernetes | expect: {never: [{that: node(w1) == unknown}]}              | undecided | 0 of 1 expectation held, 1 not tested; 21 built-in checks passed
           kubernetes | expect: {never: [{that: running(wbe) > 0}, {that: 1 > 2}]}  | undecided | 1 of 2 expectations held, 1 not tested; 21 built-in checks passed
           """)

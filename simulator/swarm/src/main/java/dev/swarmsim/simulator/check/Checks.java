@@ -81,7 +81,11 @@ public final class Checks {
           new Kind(
               "agents-in-session",
               "a node is marked down only after its heartbeat timeout; stale sessions are rejected",
-              AgentsInSession::new));
+              AgentsInSession::new),
+          new Kind(
+              MemberOwner.CHECK,
+              "a running manager's Raft member belongs to that node",
+              (shared, violations) -> () -> MemberOwner.CHECK));
 
   /** The built-in checks, in report order: Raft's, then Swarm's. */
   public static final List<Kind> ALL =
@@ -226,6 +230,11 @@ public final class Checks {
   /** Dispatches a skip of quiet time. */
   public void skipped(long fromNanos, long toNanos) {
     groups.values().forEach(group -> group.history.raftChecks().skipped(fromNanos, toNanos));
+  }
+
+  /** Checks that a manager runs its own Raft member. */
+  public void owned(MemberOwner owner) {
+    owner.check(violations);
   }
 
   /** Checks a container's addresses and host ports. */

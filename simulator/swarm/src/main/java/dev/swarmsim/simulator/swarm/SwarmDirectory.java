@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.swarm;
 
 import dev.swarmsim.simulator.cluster.StateDirectory;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.Troubles;
 import dev.swarmsim.simulator.world.manager.MemberOpener;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.List;
@@ -36,6 +37,11 @@ record SwarmDirectory(SimWorld world, Machine machine) implements StateDirectory
   @Override
   public List<String> filesOfBackup() {
     return Stream.concat(OF_WORKER.stream(), Stream.of(LOG)).toList();
+  }
+
+  @Override
+  public boolean isOutdated() {
+    return new Troubles(world).isRestored(machine.hostname());
   }
 
   @Override

@@ -41,7 +41,8 @@ import java.util.function.UnaryOperator;
  *
  * <p>The log keeps the manager's IP address, so one that is restored on another machine cannot be
  * reached (moby issue 34306). A restored log begins a new Raft group; see {@link
- * RaftGroups#areSeparated}.
+ * RaftGroups#areSeparated}. But a copy that returns to its machine before its member has run again
+ * has forgotten nothing, so that member stays in its group.
  */
 final class Backups {
   /**
@@ -49,6 +50,8 @@ final class Backups {
    *
    * @param address the manager's address in the simulated network
    * @param ip its IP address in the Raft membership
+   * @param commit the last entry that its member knew to be committed
+   * @param starts how often its member had started; -1 if it was running
    * @param later the objects that have changed since, such as "service web", each with what
    *     happened to it
    */
@@ -62,6 +65,8 @@ final class Backups {
       String rootDigest,
       Optional<AgentState> tasks,
       DurableState log,
+      long commit,
+      int starts,
       SortedMap<String, String> later) {}
 
   /**
@@ -130,6 +135,8 @@ final class Backups {
               machine.rootDigest(),
               machine.agentState(),
               log,
+              Math.max(machine.knownCommit(), log.hardState().commit()),
+              machine.daemon().isPresent() ? -1 : groups.starts(new MemberId(node.get().raftId())),
               new TreeMap<>()));
       report(injection, "the swarm state of %s is saved as \"%s\"".formatted(hostname, name), log);
     } catch (CorruptLogException | DiskException e) {
@@ -157,13 +164,13 @@ final class Backups {
     machine.saved(Optional.empty());
     try {
       install(copy, machine);
-      restoredOn.put(
-          hostname,
-          new Restored(
-              copy,
-              copy.later().entrySet().stream()
-                  .map(change -> change.getKey() + " was " + change.getValue())
-                  .toList()));
+      if (!isCurrent(copy, machine)) {
+        List<String> lost =
+            copy.later().entrySet().stream()
+                .map(change -> change.getKey() + " was " + change.getValue())
+                .toList();
+        restoredOn.put(hostname, new Restored(copy, lost));
+      }
       report(
           injection, "\"%s\" replaces the swarm state of %s".formatted(name, hostname), copy.log());
     } catch (DiskException e) {
@@ -199,6 +206,11 @@ final class Backups {
         .filter(why -> origin != machine && machine.ip().has(copy.ip()));
   }
 
+  private boolean isCurrent(Copy copy, Machine machine) {
+    return machines.at(copy.address()) == machine
+        && copy.starts() == groups.starts(new MemberId(copy.node().raftId()));
+  }
+
   private void install(Copy copy, Machine machine) {
     var id = new MemberId(copy.node().raftId());
     machine.listensOn(copy.port());
@@ -211,8 +223,9 @@ final class Backups {
                         ? peer.toBuilder().setAddress(machine.address()).build()
                         : peer)
             .toList();
-    machine.saved(
-        Optional.of(copy.node().withMember(id.value(), groups.restore(id)).withManagers(managers)));
+    String group = isCurrent(copy, machine) ? copy.node().group() : groups.restore(id);
+    machine.saved(Optional.of(copy.node().withMember(id.value(), group).withManagers(managers)));
+    machine.knowsCommit(copy.commit());
     machine.certificate(copy.certificate());
     machine.rootDigest(copy.rootDigest());
     copy.tasks().ifPresent(machine::agentState);
@@ -253,7 +266,7 @@ final class Backups {
   /** Notes the changes of a transaction for each backup that lacks it. */
   void committed(StoreCommit commit) {
     for (Copy copy : copies.values()) {
-      if (commit.index() > copy.log().hardState().commit()
+      if (commit.index() > copy.commit()
           && commit.store().get(ObjectKind.CLUSTER, copy.node().clusterId()).isPresent()) {
         commit.events().forEach(event -> note(event, copy.later()));
       }

@@ -290,12 +290,23 @@ public class SimWorld implements Connectivity, Environment {
     return daemon(name).flatMap(daemon -> daemon.membership().error()).isPresent();
   }
 
-  /** Returns whether addresses and certificates allow these machines to connect to each other. */
+  /** Returns whether addresses, certificates, locks and groups let these managers connect. */
   public boolean canConnect(List<String> group) {
+    // A manager without a Raft member has the group "".
+    List<String> raftGroups =
+        group.stream()
+            .flatMap(one -> machine(one).saved().filter(SavedNode::manager).stream())
+            .map(SavedNode::group)
+            .distinct()
+            .toList();
+    if (raftGroups.size() > 1 || raftGroups.contains("")) {
+      return false;
+    }
     return group.stream()
         .allMatch(
             one ->
                 !machine(one).hasMoved()
+                    && daemon(one).filter(running -> running.membership().isLocked()).isEmpty()
                     && group.stream().allMatch(other -> daemons.tls().trust(one, other)));
   }
 

@@ -112,6 +112,16 @@ public final class Troubles {
             .isPresent();
   }
 
+  /** Returns whether a manager's log comes from an outdated copy. Internal: not a supported API. */
+  public boolean isRestored(String node) {
+    return world
+        .machine(node)
+        .saved()
+        .map(SavedNode::group)
+        .filter(world.groups()::isRestored)
+        .isPresent();
+  }
+
   /** Returns the managers that need the unlock key to start. Internal: not a supported API. */
   public List<String> managersWithAutolock() {
     return world.daemons().everManagers().stream()

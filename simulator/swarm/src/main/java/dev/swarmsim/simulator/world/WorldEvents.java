@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Connectivity;
 import dev.swarmsim.simulator.check.ContainerAttachment;
 import dev.swarmsim.simulator.check.ControlCall;
+import dev.swarmsim.simulator.check.MemberOwner;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
@@ -73,6 +74,11 @@ final class WorldEvents implements DaemonListener, InfrastructureListener {
     RaftTrace.started(trace, start.timeNanos(), start.node(), start.durable());
     checks.started(start);
     observer.started(start);
+  }
+
+  @Override
+  public void memberOwned(MemberOwner owner) {
+    checks.owned(owner);
   }
 
   @Override

@@ -436,7 +436,7 @@ docker info --format '{{.Swarm.LocalNodeState}}'\
   }
 
   @Test
-  void stateCanBeMovedAsideAndBackWithANoteThatThisIsARestore() {
+  void stateThatIsMovedAsideAndBackIsNoRestore() {
     Result result =
         run(
             "m1",
@@ -444,6 +444,17 @@ docker info --format '{{.Swarm.LocalNodeState}}'\
                 + " swarm");
 
     assertEquals("swarm.old\nvolumes\n", result.stdout());
+    assertEquals("", result.stderr());
+    assertEquals("5\n", out("m1", "systemctl start docker; sleep 20; docker node ls -q | wc -l"));
+  }
+
+  @Test
+  void copyThatReturnsAfterItsManagerHasRunIsARestore() {
+    out("m1", "systemctl stop docker; cp -a /var/lib/docker/swarm b; systemctl restart docker");
+
+    Result result =
+        run("m1", "systemctl stop docker; cd /var/lib/docker; rm -r swarm; cp -a /root/b swarm");
+
     assertTrue(result.stderr().contains("--force-new-cluster"), result.stderr());
   }
 

@@ -92,7 +92,9 @@ final class StateFiles implements FileStore {
       removed = removes;
     } else if (copy.matches() && directory.files().isEmpty() && isWhole(files.get().keySet())) {
       inject(machine, "restore", copy.group(1));
-      machine.line().write(RESTORED, true);
+      if (directory.isOutdated()) {
+        machine.line().write(RESTORED, true);
+      }
     } else if (directory.files().isEmpty()) {
       throw new IllegalArgumentException(
           "%s stays empty, because that is no whole copy of it. A copy has exactly %s"

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.engine.EngineException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -68,7 +69,7 @@ final class SwarmUnlockKeyCommand extends Subcommand {
                 throw DockerException.refusal(
                     "could not fetch unlock key: " + Futures.refusal(failure));
               }
-              throw new IllegalStateException(failure);
+              throw new CompletionException(Futures.cause(failure));
             });
   }
 

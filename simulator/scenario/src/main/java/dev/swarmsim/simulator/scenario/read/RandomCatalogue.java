@@ -57,6 +57,45 @@ final class RandomCatalogue {
        times: 3..8, every: log:1s..20s}\
       """;
 
+  /** Lets the machine in the variable n join through the manager on which the line runs. */
+  private static final String JOIN =
+      "ssh $n $(docker swarm join-token {manager|manager|worker} | grep \"swarm join\")";
+
+  /** Changes of a swarm's nodes in any order; many are rejected. $ANY is any machine. */
+  private static final String SWARM_MEMBERS =
+      """
+      {again: {any: [{on: '$ANY', docker: swarm leave}, {on: '$ANY', docker: swarm leave --force},
+        {on: a-live-manager, shell: 'n=$ANY; %1$s'}, {on: a-live-manager, shell: 'n=$ANY; %1$s'},
+        {on: a-live-manager, shell: 'n=$ANY; ssh $n docker swarm leave --force; sleep {0..30}; %1$s'},
+        {on: a-live-manager, shell: 'docker node {promote|demote|demote|rm|rm --force} $(docker node ls -q -f name=$ANY)'}]},
+       times: 3..10, every: log:100ms..20s}\
+      """
+          .formatted(JOIN);
+
+  /** A machine returns empty at its old address, while its dead node is still listed. */
+  private static final String SWARM_REINSTALL =
+      "{on: a-live-manager, shell: 'n=$ANY; replace $n; sleep {1..60}; %s'}".formatted(JOIN);
+
+  private static final String SWARM_FORCE =
+      "{on: a-live-manager, docker: swarm init --force-new-cluster}";
+
+  private static final String SWARM_RESTORE =
+      """
+      {again: {any: [{backup: a-live-manager}, {restore: a-live-manager}, %s,
+        {on: a-live-manager, shell: 'systemctl stop docker; cd /var/lib/docker; mv swarm swarm.old; mv swarm.old swarm; systemctl start docker'}]},
+       times: 3..8, every: log:1s..20s}\
+      """
+          .formatted(SWARM_FORCE);
+
+  private static final String SWARM_AUTOLOCK =
+      """
+      {again: {any: [{on: a-live-manager, docker: 'swarm update --autolock={true|true|false}'},
+        {on: a-live-manager, docker: swarm unlock-key --rotate},
+        {on: a-live-manager, shell: 'n=$ANY; key=$(docker swarm unlock-key -q); ssh $n systemctl restart docker; echo $key | ssh $n docker swarm unlock'},
+        {on: a-live-manager, shell: 'docker swarm unlock-key -q | ssh $ANY docker swarm unlock'}]},
+       times: 3..8, every: log:1s..20s}\
+      """;
+
   private static final Map<String, String> FAULTS = randomForms();
 
   private RandomCatalogue() {}
@@ -77,6 +116,11 @@ final class RandomCatalogue {
                 OF_PROCESS.formatted("kill"),
                 "pause-process",
                 OF_PROCESS.formatted("pause")));
+    forms.put("swarm-members", SWARM_MEMBERS);
+    forms.put("swarm-reinstall", SWARM_REINSTALL);
+    forms.put("swarm-force", SWARM_FORCE);
+    forms.put("swarm-restore", SWARM_RESTORE);
+    forms.put("swarm-autolock", SWARM_AUTOLOCK);
     for (FaultKind<?> kind : FaultCatalogue.kinds()) {
       kind.randomForm().ifPresent(form -> forms.put(kind.name(), form));
     }
@@ -101,6 +145,7 @@ final class RandomCatalogue {
         .orElse(FAULTS.get(word))
         .replace("$PLANE", choice(planes))
         .replace("cp1", planes.getFirst())
+        .replace("$ANY", choice(cluster.names()))
         .replace("$NODES", NODES)
         .replace("$MANAGER", MANAGER)
         .replace("$SERVICE", SERVICE);

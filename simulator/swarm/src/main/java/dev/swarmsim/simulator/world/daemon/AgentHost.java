@@ -26,6 +26,7 @@ import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
@@ -138,6 +139,10 @@ public final class AgentHost {
   /** Returns whether the agent has had a dispatcher session since it started. */
   boolean wasInSession() {
     return wasInSession;
+  }
+
+  void hasLocalManager(boolean runs) {
+    agent.localManager(runs ? Optional.of(daemon.machine().address()) : Optional.empty());
   }
 
   /** Returns the agent, for reading only. */

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.world.daemon;
 
+import dev.swarmsim.raft.Message;
+import dev.swarmsim.raft.transport.RaftEnvelope;
 import dev.swarmsim.raft.transport.Transport;
 import dev.swarmsim.scheduler.dispatcher.FollowerReplies;
 import dev.swarmsim.scheduler.leader.Incumbent;
@@ -15,6 +17,8 @@ import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.world.manager.ControlGateway;
 import dev.swarmsim.simulator.world.manager.Leadership;
 import dev.swarmsim.simulator.world.manager.Manager;
+import dev.swarmsim.simulator.world.membership.JoinProxy;
+import dev.swarmsim.simulator.world.membership.JoinTarget;
 import dev.swarmsim.simulator.world.membership.MembershipContext;
 import dev.swarmsim.simulator.world.membership.SwarmMembership;
 import dev.swarmsim.simulator.world.node.Environment;
@@ -27,6 +31,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The dockerd process on one machine. Owns the transport, the agent and, on a manager node, the
@@ -37,6 +43,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   private static final String CLUSTER_TAG = "swarmsim";
 
   private final Environment world;
+  private final Daemons daemons;
   private final Machine machine;
   private final SimProcess process;
   private final ControlGateway gateway;
@@ -46,14 +53,22 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   private final CertificateRenewer renewer;
   private Transport<NodeMessage> transport;
   private final Map<String, SimProcess> joinedAtNewAddress = new HashMap<>();
+
+  /**
+   * The last append of each sender that has overtaken the reply to a join. Without it, each new
+   * manager would wait for the leader's next heartbeat.
+   */
+  private final Map<String, RaftEnvelope> early = new TreeMap<>();
+
   private Optional<Manager> manager = Optional.empty();
   private Optional<AgentHost> agent = Optional.empty();
 
-  Daemon(Environment world, Machine machine, SimProcess process, MutualTls tls) {
+  Daemon(Environment world, Machine machine, SimProcess process, Daemons daemons) {
+    this.daemons = daemons;
     this.world = world;
     this.machine = machine;
     this.process = process;
-    this.renewer = new CertificateRenewer(this, () -> tls.requestCertificate(this));
+    this.renewer = new CertificateRenewer(this, () -> daemons.tls().requestCertificate(this));
     this.gateway = new ControlGateway(this);
     this.membership = new SwarmMembership(this);
     this.host = new DaemonEngineHost(this);
@@ -152,6 +167,10 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   @Override
   public void setManager(Optional<Manager> now) {
     manager = now;
+    early.forEach(
+        (from, envelope) -> process.after(0, () -> received(from, new NodeMessage.Raft(envelope))));
+    early.clear();
+    agent.ifPresent(running -> running.hasLocalManager(now.isPresent()));
     machine.host().reportChange();
   }
 
@@ -164,6 +183,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     var started = new AgentHost(this, host, this::roleChanged, lostContainers);
     agent = Optional.of(started);
     renewer.start();
+    started.hasLocalManager(manager.isPresent());
     started.start();
   }
 
@@ -197,13 +217,23 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     if (to.equals(machine.address())) {
       // A message to this node bypasses the network, but waits for the current event to finish.
       process.after(0, () -> received(to, message));
-    } else if (!(message instanceof NodeMessage.Swarm)
-        || !machine.hasMoved()
-        || hasJoinedAtNewAddress(to)) {
-      // A manager's calls pass through its own Raft member, which knows no leader once it has
-      // moved.
+    } else if (message instanceof NodeMessage.Raft && isWorker(world.machines().at(to))) {
+      // A worker's port is closed. Here its agent shares the connection, which a timeout would
+      // drop.
+      process.after(0, () -> manager.ifPresent(member -> member.unreachable(to)));
+    } else {
       transport.send(to, message);
     }
+  }
+
+  private static boolean isWorker(Machine peer) {
+    return !peer.isManager() && peer.saved().isPresent();
+  }
+
+  @Override
+  public CompletableFuture<SwarmMessage> call(
+      JoinTarget target, SwarmMessage request, long timeoutNanos) {
+    return new DirectCall(this, daemons, target, request, timeoutNanos).start();
   }
 
   @Override
@@ -220,21 +250,29 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   // ---- Incoming messages
 
+  /** Serves a {@link DirectCall}. A caller that runs a manager forwards the call of another. */
+  void serve(Daemon caller, SwarmMessage request, CompletableFuture<SwarmMessage> reply) {
+    if (machine.hasMoved() && manager.flatMap(Manager::leadership).isPresent()) {
+      joinedAtNewAddress.put(caller.machine().address(), caller.process());
+    }
+    new JoinProxy(this).serve(request, caller.manager().isPresent(), reply);
+  }
+
   @Override
   public void received(String from, NodeMessage message) {
     if (machine.hasMoved() && elsewhere(from) && !arrivesAfterMove(from, message)) {
       return;
     }
-    if (world.groups().anyRestored() && isSeparated(from, message)) {
+    if (world.groups().anyRestored() && isSeparated(from)) {
       return;
     }
     switch (message) {
       case NodeMessage.Raft(var envelope) -> {
-        if (manager.isEmpty() || !manager.get().isCommittedMember()) {
-          membership.onRaftMessage(envelope);
-        }
         if (manager.isPresent()) {
           manager.get().received(from, envelope);
+        } else if (membership.isJoiningRaft()
+            && envelope.message() instanceof Message.AppendRequest) {
+          early.put(from, envelope);
         }
       }
       case NodeMessage.Swarm(var swarm) -> received(from, swarm);
@@ -248,24 +286,16 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
    * its join command. That node keeps the connection until either daemon restarts.
    */
   private boolean arrivesAfterMove(String from, NodeMessage message) {
-    if (!(message instanceof NodeMessage.Swarm(var swarm))) {
-      return message instanceof NodeMessage.Removed;
-    }
-    if (swarm.hasJoinRequest() && manager.flatMap(Manager::leadership).isPresent()) {
-      world.machines().at(from).daemon().ifPresent(caller -> joinedAtNewAddress.put(from, caller));
-    }
-    return hasJoinedAtNewAddress(from);
+    return message instanceof NodeMessage.Removed
+        || (message instanceof NodeMessage.Swarm && hasJoinedAtNewAddress(from));
   }
 
   /**
    * Returns whether a restore separates this node from a sender; see {@link
    * RaftGroups#areSeparated}.
    */
-  private boolean isSeparated(String from, NodeMessage message) {
+  private boolean isSeparated(String from) {
     String own = machine.saved().map(SavedNode::group).orElse("");
-    if (own.isEmpty() && message instanceof NodeMessage.Raft(var envelope)) {
-      own = world.groups().of(envelope.to());
-    }
     return world
         .groups()
         .areSeparated(own, world.machines().at(from).saved().map(SavedNode::group).orElse(""));
@@ -278,17 +308,14 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   private void received(String from, SwarmMessage message) {
     switch (message.getBodyCase()) {
-      case JOIN_REQUEST -> membership.onJoinRequest(from, message.getJoinRequest());
-      case RAFT_JOIN_REQUEST -> membership.onRaftJoinRequest(from, message.getRaftJoinRequest());
-      case JOIN_REPLY -> membership.onJoinReply(message.getJoinReply());
-      case RAFT_JOIN_REPLY -> membership.onRaftJoinReply(message.getRaftJoinReply());
       case SESSION_REQUEST, HEARTBEAT_REQUEST, TASK_STATUS_REQUEST, ASSIGNMENTS_ACK ->
           fromAgent(from, message);
       case SESSION_REPLY, HEARTBEAT_REPLY, ASSIGNMENTS, SESSION_UPDATE, TASK_STATUS_REPLY ->
           agent.ifPresent(running -> toAgent(running, from, message));
       case FORWARDED_REQUEST -> gateway.forwarded(from, message.getForwardedRequest());
       case FORWARDED_REPLY -> gateway.onReply(message.getForwardedReply());
-      case BODY_NOT_SET -> throw new IllegalStateException("an empty message from " + from);
+      case JOIN_REQUEST, RAFT_JOIN_REQUEST, JOIN_REPLY, RAFT_JOIN_REPLY, BODY_NOT_SET ->
+          throw new IllegalStateException(message.getBodyCase() + " on the transport from " + from);
     }
   }
 
@@ -301,6 +328,9 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   }
 
   private void fromAgent(String from, SwarmMessage message) {
+    if (message.hasSessionRequest() && isUntrustedWorker(world.machines().at(from))) {
+      return;
+    }
     Optional<Leadership> leadership = manager.flatMap(Manager::leadership).filter(Leadership::open);
     if (leadership.isPresent()) {
       leadership.get().fromAgent(from, message);
@@ -309,6 +339,11 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
               message, manager.flatMap(Manager::leaderAddress).filter(this::elsewhere))
           .ifPresent(reply -> send(from, new NodeMessage.Swarm(reply)));
     }
+  }
+
+  /** A worker of Docker opens a new connection for each session, where ours may have an old one. */
+  private boolean isUntrustedWorker(Machine sender) {
+    return !sender.isManager() && !daemons.tls().trust(sender.hostname(), hostname());
   }
 
   @Override
@@ -320,7 +355,6 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
   public void unreachable(String peer) {
     manager.ifPresent(member -> member.unreachable(peer));
     agent.ifPresent(running -> running.unreachable(peer));
-    membership.unreachable(peer);
   }
 
   private boolean elsewhere(String address) {

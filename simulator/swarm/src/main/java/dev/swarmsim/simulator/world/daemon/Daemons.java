@@ -38,7 +38,7 @@ public final class Daemons {
    * @param lostContainers exit code of containers that ended while the daemon was down
    */
   public void start(Environment world, Machine machine, SimProcess process, int lostContainers) {
-    var daemon = new Daemon(world, machine, process, tls);
+    var daemon = new Daemon(world, machine, process, this);
     managers.remove(running.put(machine.hostname(), daemon));
     machine.onSaved(() -> noteManager(machine));
     noteManager(machine);

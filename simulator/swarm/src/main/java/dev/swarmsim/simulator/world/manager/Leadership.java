@@ -8,6 +8,7 @@ import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.MembershipChange;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.scheduler.control.ControlApi;
 import dev.swarmsim.scheduler.dispatcher.Dispatcher;
 import dev.swarmsim.scheduler.dispatcher.DispatcherEffect;
@@ -25,12 +26,14 @@ import dev.swarmsim.simulator.machine.DeadlineTimer;
 import dev.swarmsim.simulator.world.node.NodeMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -66,6 +69,13 @@ public final class Leadership {
   private final Map<Long, Appended> appended = new HashMap<>();
   private final SequencedMap<Long, Caller> controlReplies = new LinkedHashMap<>();
   private final Map<Long, Consumer<SwarmMessage>> joinReplies = new HashMap<>();
+
+  /** The new members whose entries are not appended yet. */
+  private final Set<MemberId> newcomers = new HashSet<>();
+
+  /** The entry that adds a voter, until the new member gets its id. */
+  private Optional<Appended> adding = Optional.empty();
+
   private Dispatcher dispatcher;
   private long lastToken;
   private boolean ended;
@@ -151,9 +161,48 @@ public final class Leadership {
   }
 
   public void raftJoin(SwarmMessage.RaftJoinRequest request, Consumer<SwarmMessage> reply) {
+    if (adding.isPresent() && !ended) {
+      // The member list has an id that may yet be lost (SwarmKit, membershipLock).
+      daemon.process().after(RETRY_NANOS, () -> raftJoin(request, reply));
+      return;
+    }
+    if (ended) {
+      var lost = SwarmMessage.newBuilder();
+      lost.getRaftJoinReplyBuilder().setError(Leader.LOST_LEADERSHIP);
+      reply.accept(lost.build());
+      return;
+    }
     long token = ++lastToken;
     joinReplies.put(token, reply);
     perform(leader.raftJoin(daemon.nowNanos(), token, request));
+  }
+
+  /**
+   * Gives a new member its id once a majority of the former voters has stored its entry.
+   *
+   * <p>That is the commit in etcd's Raft, where a change takes effect when it is applied. In ours
+   * it takes effect when it is appended, so its commit may need the new member, which cannot start
+   * without the id. No later leader can lack the entry, since it is of this term.
+   */
+  void stepped() {
+    if (adding.isEmpty() || !(adding.get().request() instanceof RaftRequest.Change change)) {
+      return;
+    }
+    RaftNode raft = manager.raft();
+    long index = adding.get().position().index();
+    long copies = raft.log().durableIndex() >= index ? 1 : 0;
+    copies += raft.followers().stream().filter(follower -> follower.match() >= index).count();
+    if (raft.term() == term && 2 * copies > raft.configuration().voters().size() - 1) {
+      adding = Optional.empty();
+      appended.remove(index);
+      daemon.process().after(0, () -> added(change));
+    }
+  }
+
+  private void added(RaftRequest.Change change) {
+    if (!ended) {
+      perform(leader.memberChanged(daemon.nowNanos(), change.number(), change.member().value()));
+    }
   }
 
   /** Returns whether the dispatcher accepts messages from agents. */
@@ -218,6 +267,7 @@ public final class Leadership {
     long now = daemon.nowNanos();
     if (entry.payload() instanceof Entry.Membership) {
       if (ours && own.request() instanceof RaftRequest.Change change) {
+        adding = Optional.empty();
         perform(leader.memberChanged(now, change.number(), change.member().value()));
       }
       return;
@@ -233,6 +283,9 @@ public final class Leadership {
     RaftRequest request = submitted.remove(accepted.request());
     if (request != null) {
       appended.put(accepted.position().index(), new Appended(request, accepted.position()));
+    }
+    if (request instanceof RaftRequest.Change change && newcomers.remove(change.member())) {
+      adding = Optional.of(appended.get(accepted.position().index()));
     }
     if (request instanceof RaftRequest.Proposal(var number, var actions, var input)) {
       daemon
@@ -325,6 +378,7 @@ public final class Leadership {
       case LeaderEffect.AddMember(var number, var nodeId, var address) -> {
         MemberId member = daemon.world().groups().newMemberId();
         daemon.world().groups().join(member, manager.group());
+        newcomers.add(member);
         change(number, member, new MembershipChange.AddVoter(new Member(member, address, nodeId)));
       }
       case LeaderEffect.MoveMember(var number, var raftId, var address) -> {

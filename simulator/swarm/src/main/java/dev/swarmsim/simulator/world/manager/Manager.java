@@ -15,6 +15,7 @@ import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.scheduler.store.StoreEvent;
+import dev.swarmsim.simulator.check.MemberOwner;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.machine.raft.RaftHost;
@@ -46,7 +47,6 @@ public final class Manager implements RaftHost.Application, MemberList {
   private Optional<Leadership> leadership = Optional.empty();
   private boolean leaderKnown;
   private boolean wasMember;
-  private boolean committedMember;
   private int committedVoters;
   private Optional<CommittedState> groupState = Optional.empty();
   private long leaderlessSinceNanos;
@@ -80,8 +80,19 @@ public final class Manager implements RaftHost.Application, MemberList {
 
   private void membershipChanged(Configuration now) {
     wasMember |= now.member(id).isPresent();
+    reportOwner(now);
     machine.saveManagers(peers());
     leadership.ifPresent(Leadership::membershipChanged);
+  }
+
+  private void reportOwner(Configuration configuration) {
+    Optional<String> owner = configuration.member(id).map(member -> member.name());
+    if (owner.isPresent()) {
+      world
+          .listener()
+          .memberOwned(
+              new MemberOwner(world.nowNanos(), machine.hostname(), daemon.nodeId(), owner.get()));
+    }
   }
 
   /**
@@ -89,7 +100,6 @@ public final class Manager implements RaftHost.Application, MemberList {
    * for the commit: until then the removal can be overwritten, so the member must keep working.
    */
   private void membershipCommitted(Configuration committed) {
-    committedMember |= committed.member(id).isPresent();
     committedVoters = committed.voters().size();
     List<Long> removed = peerTracker.removed(committed);
     machine.updateSaved(saved -> saved.withRemoved(removed));
@@ -99,6 +109,8 @@ public final class Manager implements RaftHost.Application, MemberList {
    * Starts the member: applies the committed entries, and a sole voter elects itself immediately.
    */
   public void start() {
+    world.groups().started(id);
+    reportOwner(raft().configuration());
     host.input(new Input.Woken());
   }
 
@@ -268,6 +280,10 @@ public final class Manager implements RaftHost.Application, MemberList {
         .memberStepped(
             new MemberStep(world.nowNanos(), machine.hostname(), group, raft(), input, effects),
             leaderName);
+    machine.knowsCommit(Math.min(raft().commitIndex(), raft().log().durableIndex()));
+    if (leadership.isPresent()) {
+      leadership.get().stepped();
+    }
   }
 
   private String leaderName() {
@@ -377,14 +393,6 @@ public final class Manager implements RaftHost.Application, MemberList {
         reportApplied(entry.index());
       }
     }
-  }
-
-  /**
-   * Returns whether this manager knows that its membership is committed. An uncommitted entry that
-   * adds it may never reach any other manager.
-   */
-  public boolean isCommittedMember() {
-    return committedMember;
   }
 
   /** Returns whether this manager has been removed from the Raft configuration. */

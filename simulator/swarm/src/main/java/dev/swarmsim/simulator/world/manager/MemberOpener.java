@@ -55,7 +55,9 @@ public final class MemberOpener {
     try (WriteAheadLog log = opened.log()) {
       DurableState state = opened.state();
       long base = state.snapshot().map(snapshot -> snapshot.last().index()).orElse(0L);
-      long index = Math.max(Math.max(base, applied), state.hardState().commit()) + 1;
+      long last = state.entries().isEmpty() ? base : state.entries().getLast().index();
+      long known = Math.min(last, Math.max(applied, machine.knownCommit()));
+      long index = Math.max(Math.max(base, known), state.hardState().commit()) + 1;
       long term = state.hardState().term() + 1;
       var alone = new Entry(index, term, new Entry.Membership(Configuration.of(List.of(self))));
       var hardState = new HardState(term, Optional.empty(), index);

@@ -2,118 +2,98 @@ package dev.swarmsim.simulator.world.membership;
 
 import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.SwarmMessage;
+import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.engine.EngineErrors;
+import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.world.manager.Leadership;
 import dev.swarmsim.simulator.world.manager.Manager;
-import dev.swarmsim.simulator.world.manager.ManagerContext;
-import dev.swarmsim.simulator.world.node.NodeMessage;
+import dev.swarmsim.simulator.world.node.Machine;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Receives join requests on a manager. The leader handles them; a follower forwards them and relays
- * the reply (SwarmKit's raft proxy).
+ * Serves the calls of joining nodes on a manager. The leader handles them; a follower calls the
+ * leader and relays the result (SwarmKit's raft proxy).
  */
-final class JoinProxy {
-  private record Origin(String from, long request) {}
+public final class JoinProxy {
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private static final long FORWARDED_ID_BASE = 1L << 62;
+  private final MembershipContext daemon;
 
-  private final ManagerContext daemon;
-  private final TreeMap<Long, Origin> forwarded = new TreeMap<>();
-  private long last;
-
-  JoinProxy(ManagerContext daemon) {
+  public JoinProxy(MembershipContext daemon) {
     this.daemon = daemon;
-    // Keep these ids distinct from those of the node's own join requests.
-    this.last = FORWARDED_ID_BASE + daemon.nowNanos();
   }
 
-  void join(String from, SwarmMessage.JoinRequest request) {
-    Optional<Manager> manager = daemon.manager();
-    Optional<Leadership> leadership = manager.flatMap(Manager::leadership);
-    Optional<String> leader = manager.flatMap(Manager::leaderAddress).filter(this::elsewhere);
-    if (leadership.isPresent()) {
-      leadership.get().join(request, reply -> issueAndReply(from, reply));
-    } else if (leader.isPresent()) {
-      long number = ++last;
-      forwarded.put(number, new Origin(from, request.getRequest()));
-      send(
-          leader.get(),
-          SwarmMessage.newBuilder().setJoinRequest(request.toBuilder().setRequest(number)).build());
-    } else if (manager.isPresent()) {
-      send(
-          from,
-          SwarmMessage.newBuilder()
-              .setJoinReply(
-                  SwarmMessage.JoinReply.newBuilder()
-                      .setRequest(request.getRequest())
-                      .setError(
-                          ControlError.newBuilder()
-                              .setCode(ControlError.Code.UNKNOWN)
-                              .setMessage(EngineErrors.NO_LEADER)))
-              .build());
+  /** Completes {@code result} with the reply. A call is forwarded at most once. */
+  public void serve(
+      SwarmMessage request, boolean isForwarded, CompletableFuture<SwarmMessage> result) {
+    if (result.isDone()) {
+      return;
     }
-    // A worker ignores joins, so the joining node times out with a connection error.
-  }
-
-  private void issueAndReply(String to, SwarmMessage reply) {
-    if (!reply.getJoinReply().hasError()) {
-      String nodeId = reply.getJoinReply().getNodeId();
-      daemon
-          .world()
-          .issuedCertificates()
-          .put(nodeId, CertificateAuthority.issue(daemon, nodeId).orElseThrow());
-    }
-    send(to, reply);
-  }
-
-  /** Relays the reply to a forwarded join; returns false if this proxy did not forward it. */
-  boolean relayReply(SwarmMessage.JoinReply reply) {
-    Origin origin = forwarded.remove(reply.getRequest());
-    if (origin == null) {
-      return false;
-    }
-    send(
-        origin.from(),
-        SwarmMessage.newBuilder()
-            .setJoinReply(reply.toBuilder().setRequest(origin.request()))
-            .build());
-    return true;
-  }
-
-  void raftJoin(String from, SwarmMessage.RaftJoinRequest request) {
-    Optional<Manager> manager = daemon.manager();
-    Optional<Leadership> leadership = manager.flatMap(Manager::leadership);
-    Optional<String> leader = manager.flatMap(Manager::leaderAddress).filter(this::elsewhere);
-    if (leadership.isPresent()) {
-      leadership.get().raftJoin(request, reply -> daemon.send(from, new NodeMessage.Swarm(reply)));
+    Optional<Leadership> leadership = daemon.manager().flatMap(Manager::leadership);
+    Optional<String> leader = daemon.manager().flatMap(Manager::leaderAddress);
+    if (leadership.isPresent() && request.hasJoinRequest()) {
+      leadership.get().join(request.getJoinRequest(), reply -> issue(reply, result));
+    } else if (leadership.isPresent()) {
+      addMember(leadership.get(), request.getRaftJoinRequest(), result);
+    } else if (daemon.manager().isEmpty() || daemon.gateway().leaderless()) {
+      result.completeExceptionally(EngineErrors.noLeader());
+    } else if (isForwarded || leader.isEmpty() || leader.get().equals(daemon.machine().address())) {
+      daemon.process().after(POLL_NANOS, () -> serve(request, isForwarded, result));
     } else {
-      leader.ifPresent(
-          address ->
-              send(
-                  from,
-                  SwarmMessage.newBuilder()
-                      .setRaftJoinReply(
-                          SwarmMessage.RaftJoinReply.newBuilder()
-                              .setRequest(request.getRequest())
-                              .setLeaderAddress(address))
-                      .build()));
+      var unused =
+          daemon
+              .call(JoinTarget.of(leader.get(), true), request, RaftJoin.TIMEOUT_NANOS)
+              .handle(
+                  (reply, failure) ->
+                      failure == null
+                          ? result.complete(reply)
+                          : result.completeExceptionally(failure));
     }
   }
 
-  /** Drops the forwarded joins if the peer is the leader; their senders retry or time out. */
-  void unreachable(String peer) {
-    if (daemon.manager().flatMap(Manager::leaderAddress).equals(Optional.of(peer))) {
-      forwarded.clear();
+  private void issue(SwarmMessage reply, CompletableFuture<SwarmMessage> result) {
+    if (reply.getJoinReply().hasError()) {
+      ControlError error = reply.getJoinReply().getError();
+      // The joining node compares the digest itself, so this message has no gRPC prefix.
+      result.completeExceptionally(
+          error.getMessage().startsWith("remote CA")
+              ? new EngineException(500, error.getMessage())
+              : EngineErrors.control(error));
+      return;
+    }
+    String nodeId = reply.getJoinReply().getNodeId();
+    daemon
+        .world()
+        .issuedCertificates()
+        .put(nodeId, CertificateAuthority.issue(daemon, nodeId).orElseThrow());
+    result.complete(reply);
+  }
+
+  private void addMember(
+      Leadership leadership,
+      SwarmMessage.RaftJoinRequest request,
+      CompletableFuture<SwarmMessage> result) {
+    if (daemon
+        .manager()
+        .orElseThrow()
+        .store()
+        .get(ObjectKind.NODE, request.getNodeId())
+        .isEmpty()) {
+      result.completeExceptionally(EngineErrors.removedFromSwarm(request.getNodeId()));
+    } else if (!canCall(daemon.world().machines().at(request.getAddress()))) {
+      result.completeExceptionally(EngineErrors.unreachableMember());
+    } else {
+      leadership.raftJoin(request, result::complete);
     }
   }
 
-  private boolean elsewhere(String address) {
-    return !address.equals(daemon.machine().address());
-  }
-
-  private void send(String to, SwarmMessage message) {
-    daemon.send(to, new NodeMessage.Swarm(message));
+  /** SwarmKit's health check of a new member. */
+  private boolean canCall(Machine member) {
+    var filters = daemon.world().network().filters();
+    return member.up()
+        && daemon.world().gossip().attempt(daemon.machine(), member)
+        && filters.firewall(daemon.hostname(), member.hostname(), member.port()).isEmpty();
   }
 }

@@ -1,39 +1,56 @@
 package dev.swarmsim.simulator.world.membership;
 
+import dev.swarmsim.scheduler.model.ControlReply;
+import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.scheduler.model.ManagerStatus;
+import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.world.manager.Manager;
-import dev.swarmsim.simulator.world.manager.ManagerContext;
-import java.util.Optional;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
-/** Docker's rules for {@code docker swarm leave} without {@code --force}. */
+/** Docker's refusal of {@code docker swarm leave} on a manager, without {@code --force}. */
 final class LeaveRules {
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private LeaveRules() {}
 
-  /** Returns the error that prevents leaving; empty if the node may leave. */
-  static Optional<EngineException> error(ManagerContext daemon, boolean locked) {
-    if (locked) {
-      return Optional.of(EngineErrors.lockedLeaves());
-    }
-    return daemon.manager().map(LeaveRules::error);
+  /**
+   * Fails with an error that depends on the leader's list of nodes (moby, {@code managerStats}).
+   */
+  static CompletableFuture<Void> refuse(MembershipContext daemon) {
+    var refusal = new CompletableFuture<Void>();
+    var list =
+        ControlRequest.newBuilder().setListNodes(ControlRequest.ListNodes.getDefaultInstance());
+    var unused =
+        daemon
+            .gateway()
+            .submit(list.build())
+            .handle(
+                (reply, failure) ->
+                    failure == null ? error(reply) : EngineErrors.leaderlessLeaves())
+            .thenAccept(refusal::completeExceptionally);
+    daemon
+        .process()
+        .after(TIMEOUT_NANOS, () -> refusal.completeExceptionally(EngineErrors.leaderlessLeaves()));
+    return refusal;
   }
 
-  /**
-   * Applies moby's {@code isLastManager} and {@code removingManagerCausesLossOfQuorum}, in that
-   * order.
-   */
-  private static EngineException error(Manager manager) {
-    int managers = manager.members().size();
-    long reachable = manager.members().stream().filter(member -> member.reachable()).count();
-    if (manager.raft().leader().isEmpty()) {
-      return EngineErrors.leaderlessLeaves();
-    }
-    if (managers == 1) {
+  /** Applies moby's {@code isLastManager} and {@code removingManagerCausesLossOfQuorum}. */
+  private static EngineException error(ControlReply reply) {
+    List<ManagerStatus.Reachability> managers =
+        reply.getNodes().getNodesList().stream()
+            .filter(Node::hasManagerStatus)
+            .map(node -> node.getManagerStatus().getReachability())
+            .toList();
+    if (managers.size() == 1) {
       return EngineErrors.lastManagerLeaves();
     }
-    long unreachable = managers - reachable;
-    return reachable - 2 <= unreachable
-        ? EngineErrors.quorumLeaves((int) reachable - 1, managers)
+    int reachable = Collections.frequency(managers, ManagerStatus.Reachability.REACHABLE);
+    return reachable - 2 <= managers.size() - reachable
+        ? EngineErrors.quorumLeaves(reachable - 1, managers.size())
         : EngineErrors.managerLeaves();
   }
 }

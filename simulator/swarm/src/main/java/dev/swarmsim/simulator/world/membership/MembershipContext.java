@@ -1,9 +1,11 @@
 package dev.swarmsim.simulator.world.membership;
 
+import dev.swarmsim.scheduler.model.SwarmMessage;
 import dev.swarmsim.simulator.world.manager.ControlGateway;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.manager.ManagerContext;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** The daemon operations needed to join and leave a swarm. */
 public interface MembershipContext extends ManagerContext {
@@ -26,6 +28,9 @@ public interface MembershipContext extends ManagerContext {
 
   /** Moves the swarm's listener to another port; 0 means Docker's default. */
   void listen(int port);
+
+  /** Calls a manager once, and waits for the reply for at most this time after connecting. */
+  CompletableFuture<SwarmMessage> call(JoinTarget target, SwarmMessage request, long timeoutNanos);
 
   /** Returns the gateway for control requests to the leader. */
   ControlGateway gateway();

@@ -2,32 +2,32 @@ package dev.swarmsim.simulator.world.membership;
 
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.storage.CorruptLogException;
 import dev.swarmsim.raft.storage.DiskException;
-import dev.swarmsim.raft.transport.RaftEnvelope;
+import dev.swarmsim.scheduler.model.ControlError;
 import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.scheduler.model.SwarmMessage;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.manager.MemberOpener;
 import dev.swarmsim.simulator.world.manager.OpenedMember;
-import dev.swarmsim.simulator.world.node.NodeMessage;
 import dev.swarmsim.simulator.world.node.SavedNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Adds a node with a manager certificate to the Raft group, and starts and stops its manager.
  *
- * <p>A membership change takes effect when it is appended (dissertation §4.1), so the quorum that
- * commits it may include the new member. The manager therefore starts early. The node repeats its
- * request until it knows that the change is committed, and switches to another Raft id if a later
- * leader assigns one.
+ * <p>A join is one call, and only its reply gives a Raft id (SwarmKit, {@code Node.joinCluster}). A
+ * failure stops the whole node, which {@link SwarmSupervisor} may restart.
  */
 final class RaftJoin {
-  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** SwarmKit's {@code reqTimeout}: 5 s and two election timeouts. */
+  static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(25);
 
   /**
    * How long a manager that was removed from the Raft group waits for its demotion: 16 s, and
@@ -37,8 +37,11 @@ final class RaftJoin {
 
   private final MembershipContext daemon;
   private final MemberOpener opener;
-  private boolean requested;
-  private int tries;
+  private Optional<CompletableFuture<SwarmMessage>> call = Optional.empty();
+  private boolean joinsAtStart;
+
+  /** The address of {@code swarm join}. It is called until that fails, or the daemon restarts. */
+  private Optional<JoinTarget> firstTarget = Optional.empty();
 
   /** Fires when a removed manager has waited too long for its demotion. */
   private Optional<EventQueue.Scheduled> rejoinTimer = Optional.empty();
@@ -48,151 +51,140 @@ final class RaftJoin {
     this.opener = new MemberOpener(daemon);
   }
 
-  /** Returns whether the node is still waiting for its membership to be committed. */
+  /** Returns whether the node waits for its Raft id. */
   boolean isPending() {
-    Optional<Manager> manager = daemon.manager();
-    return requested
-        && (manager.isEmpty() || !manager.get().isCommittedMember())
-        && daemon.isManager();
+    return call.isPresent();
   }
 
-  /** Starts to join, unless the node is already joining or runs a manager. */
+  /** Returns whether it has waited for that since its start, and so was never ready. */
+  boolean delaysStart() {
+    return isPending() && joinsAtStart;
+  }
+
+  void firstTarget(Optional<JoinTarget> target) {
+    firstTarget = target;
+  }
+
+  /** Calls a manager, unless the node is already joining or runs one. */
   void start() {
-    if (requested || daemon.manager().isPresent()) {
+    if (isPending() || daemon.manager().isPresent()) {
       return;
     }
+    joinsAtStart = false;
     daemon.machine().ip().register();
-    requested = true;
-    sendRequest();
+    // A manager's certificate comes with the unlock key, which encrypts its key file.
+    daemon
+        .world()
+        .groups()
+        .latestStore()
+        .flatMap(store -> store.get(ObjectKind.CLUSTER, saved().clusterId()))
+        .ifPresent(cluster -> daemon.machine().updateSaved(node -> node.withLockOf(cluster)));
+    var request = SwarmMessage.newBuilder();
+    request
+        .getRaftJoinRequestBuilder()
+        .setNodeId(daemon.nodeId())
+        .setAddress(daemon.machine().address());
+    call =
+        Optional.of(
+            daemon.call(firstTarget.orElseGet(this::anyManager), request.build(), TIMEOUT_NANOS));
+    var own = call;
+    var unused =
+        call.get()
+            .whenComplete(
+                (reply, failure) ->
+                    daemon
+                        .process()
+                        .after(
+                            0,
+                            () -> {
+                              if (call.equals(own)) {
+                                onEnd(reply, failure);
+                              }
+                            }));
+  }
+
+  private JoinTarget anyManager() {
+    List<String> others =
+        saved().managers().stream()
+            .map(Peer::getAddress)
+            .filter(address -> !address.equals(daemon.machine().address()))
+            .toList();
+    var streams = daemon.world().streams();
+    var random = streams.stream("raft join", daemon.hostname(), streams.nameOf(daemon.nowNanos()));
+    return JoinTarget.of(
+        others.isEmpty() ? daemon.machine().address() : others.get(random.nextInt(others.size())),
+        true);
+  }
+
+  private void onEnd(SwarmMessage message, Throwable failure) {
+    if (failure != null) {
+      fail(failure.getMessage());
+      return;
+    }
+    SwarmMessage.RaftJoinReply reply = message.getRaftJoinReply();
+    if (!reply.hasError()) {
+      call = Optional.empty();
+      var id = new MemberId(reply.getRaftId());
+      daemon
+          .machine()
+          .saved(Optional.of(saved().withMember(id.value(), daemon.world().groups().of(id))));
+      resume(saved());
+    } else if (reply.getError().getCode() == ControlError.Code.PERMISSION_DENIED) {
+      // It has been demoted since. SwarmKit adds it and removes it again, with the same result.
+      awaitDemotion();
+    } else {
+      fail(EngineErrors.control(reply.getError()).getMessage());
+    }
+  }
+
+  private void fail(String why) {
+    firstTarget = Optional.empty();
+    daemon.fail("manager stopped: " + EngineErrors.noRaftNode(why).getMessage());
   }
 
   /** Cancels the join and stops the manager, if one runs. */
   void stop() {
-    requested = false;
+    call.ifPresent(pending -> pending.cancel(false));
+    call = Optional.empty();
     rejoinTimer.ifPresent(EventQueue.Scheduled::cancel);
     rejoinTimer = Optional.empty();
     daemon.manager().ifPresent(Manager::stop);
     daemon.setManager(Optional.empty());
   }
 
-  /**
-   * Stops the manager and abandons its log after its removal from the Raft group. Usually the
-   * demotion arrives shortly afterwards. A node that was promoted again before then rejoins with a
-   * new Raft id.
-   */
+  /** Stops the manager and abandons its log after its removal from the Raft group. */
   void removed(MemberId member) {
-    Optional<SavedNode> saved =
-        daemon.machine().saved().filter(known -> known.raftId() == member.value());
-    if (saved.isPresent()) {
-      daemon.machine().saved(Optional.of(saved.get().withMember(0, "")));
-      stop();
-      rejoinTimer = Optional.of(daemon.process().after(ROLE_CHANGE_NANOS, this::start));
-      daemon.world().changed();
+    if (daemon.machine().saved().filter(known -> known.raftId() == member.value()).isPresent()) {
+      daemon.machine().saved(Optional.of(saved().withMember(0, "")));
+      awaitDemotion();
     }
   }
 
-  private void sendRequest() {
-    if (!isPending()) {
-      return;
-    }
-    List<Peer> managers = daemon.machine().saved().orElseThrow().managers();
-    if (!managers.isEmpty()) {
-      String address = managers.get(tries++ % managers.size()).getAddress();
-      if (!address.equals(daemon.machine().address())) {
-        sendRequest(address);
-      }
-    }
-    daemon.process().after(RETRY_NANOS, this::sendRequest);
-  }
-
-  private void sendRequest(String address) {
-    daemon.send(
-        address,
-        new NodeMessage.Swarm(
-            SwarmMessage.newBuilder()
-                .setRaftJoinRequest(
-                    SwarmMessage.RaftJoinRequest.newBuilder()
-                        .setNodeId(daemon.nodeId())
-                        .setAddress(daemon.machine().address()))
-                .build()));
+  /** A node that is still a manager after this wait joins with a new Raft id. */
+  private void awaitDemotion() {
+    stop();
+    rejoinTimer = Optional.of(daemon.process().after(ROLE_CHANGE_NANOS, this::start));
+    daemon.world().changed();
   }
 
   /**
-   * Starts the manager under the Raft id that an incoming message is addressed to.
-   *
-   * <p>The message can precede the join reply: when a group grows from one member to two, the
-   * second must acknowledge its own addition. Only the leader of a later term can change the id of
-   * a running manager, because other senders may use an obsolete one.
+   * Starts the manager from its log, or its join if it has none. An unreadable log stops the node,
+   * because a member that has lost votes or entries is unsafe.
    */
-  void onRaftMessage(RaftEnvelope envelope) {
-    if (isPending()
-        && daemon
-            .manager()
-            .map(running -> isOfLaterLeader(envelope.message(), running.raft().term()))
-            .orElse(true)) {
-      becomeMember(envelope.to());
-    }
-  }
-
-  private static boolean isOfLaterLeader(Message message, long term) {
-    return message.term() > term
-        && (message instanceof Message.AppendRequest
-            || message instanceof Message.Heartbeat
-            || message instanceof Message.SnapshotChunk);
-  }
-
-  /** Handles the leader's reply or a follower's redirect. */
-  void onReply(SwarmMessage.RaftJoinReply reply) {
-    if (!isPending()) {
+  void resume(SavedNode saved) {
+    if (saved.raftId() == 0) {
+      start();
+      joinsAtStart = true;
       return;
     }
-    if (!reply.getLeaderAddress().isEmpty()) {
-      sendRequest(reply.getLeaderAddress());
-    } else if (!reply.hasError()) {
-      becomeMember(new MemberId(reply.getRaftId()));
-    }
-  }
-
-  /**
-   * Starts the manager under this id. The log of a previous id stays on disk, since the group may
-   * return to it.
-   */
-  private void becomeMember(MemberId id) {
-    if (daemon.manager().map(Manager::id).equals(Optional.of(id))) {
-      return;
-    }
-    daemon.manager().ifPresent(Manager::stop);
-    String group = daemon.world().groups().of(id);
-    SavedNode saved = daemon.machine().saved().orElseThrow();
-    daemon.machine().saved(Optional.of(saved.withMember(id.value(), group)));
-    resume(id, group);
-  }
-
-  /**
-   * Starts the manager from its log. An unreadable log stops the swarm component, because a member
-   * that has lost votes or entries is unsafe.
-   */
-  private void resume(MemberId id, String group) {
     OpenedMember opened;
     try {
-      opened = opener.resume(id, group);
+      opened = opener.resume(new MemberId(saved.raftId()), saved.group());
     } catch (CorruptLogException | DiskException e) {
-      requested = false;
       daemon.fail(e.getMessage());
       return;
     }
     startManager(opened);
-  }
-
-  /** Resumes the manager, or its join, when the daemon starts. */
-  void resume(SavedNode saved) {
-    if (saved.raftId() == 0) {
-      start();
-    } else {
-      resume(new MemberId(saved.raftId()), saved.group());
-      requested = true;
-      daemon.process().after(RETRY_NANOS, this::sendRequest);
-    }
   }
 
   /** Starts the manager as the first member of a new group. */
@@ -205,5 +197,13 @@ final class RaftJoin {
     var manager = new Manager(daemon, opened);
     daemon.setManager(Optional.of(manager));
     manager.start();
+    if (daemon.world().groups().age(opened.group()) > 0) {
+      // The checks of an earlier group may still count this node among its members.
+      daemon.world().changed();
+    }
+  }
+
+  private SavedNode saved() {
+    return daemon.machine().saved().orElseThrow();
   }
 }

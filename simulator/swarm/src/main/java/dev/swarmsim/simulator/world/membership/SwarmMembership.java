@@ -1,10 +1,8 @@
 package dev.swarmsim.simulator.world.membership;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.raft.transport.RaftEnvelope;
 import dev.swarmsim.scheduler.UnlockKey;
 import dev.swarmsim.scheduler.model.NodeSpec;
-import dev.swarmsim.scheduler.model.SwarmMessage;
 import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.SwarmInit;
@@ -42,11 +40,13 @@ public final class SwarmMembership {
   private final RaftJoin raftJoin;
   private final SwarmBootstrap bootstrap;
   private final JoinClient joinClient;
-  private final JoinProxy joinProxy;
   private Lock lock = Lock.OPEN;
 
   /** Whether the node was already in a swarm when the daemon started. */
   private boolean resumed;
+
+  /** The key of the last {@code swarm unlock}, which the daemon keeps for restarts of the node. */
+  private String givenKey = "";
 
   /** Exit code of containers that ended while the daemon was down, kept until the agent starts. */
   private int lostContainers;
@@ -55,8 +55,7 @@ public final class SwarmMembership {
     this.daemon = daemon;
     this.raftJoin = new RaftJoin(daemon);
     this.bootstrap = new SwarmBootstrap(daemon, raftJoin, this);
-    this.joinClient = new JoinClient(daemon, raftJoin);
-    this.joinProxy = new JoinProxy(daemon);
+    this.joinClient = new JoinClient(daemon, this);
     this.supervisor = new SwarmSupervisor(daemon.process(), this::restartComponents);
   }
 
@@ -76,15 +75,16 @@ public final class SwarmMembership {
             saved -> {
               lostContainers = lost;
               resumed = true;
-              if (saved.hasAutolock()) {
-                setLock(Lock.WAITING);
-              } else {
-                startComponents(saved);
-              }
+              daemon.machine().host().reportChange();
+              startUnlessLocked(saved);
             });
   }
 
-  private void startComponents(SavedNode saved) {
+  private void startUnlessLocked(SavedNode saved) {
+    if (saved.hasAutolock() && !saved.lock().key().equals(givenKey)) {
+      setLock(Lock.WAITING);
+      return;
+    }
     Optional<String> invalid =
         daemon
             .machine()
@@ -111,6 +111,9 @@ public final class SwarmMembership {
    * daemon started. Otherwise Docker reports it as "pending".
    */
   public boolean isActive() {
+    if (raftJoin.delaysStart()) {
+      return false;
+    }
     return !resumed
         || daemon.manager().flatMap(Manager::leaderAddress).isPresent()
         || daemon.agentWasInSession();
@@ -148,7 +151,7 @@ public final class SwarmMembership {
   private void restartComponents() {
     resumed = true;
     daemon.world().swarmRestarts(daemon.machine());
-    startComponents(daemon.machine().saved().orElseThrow());
+    startUnlessLocked(daemon.machine().saved().orElseThrow());
     daemon.world().changed();
   }
 
@@ -186,8 +189,9 @@ public final class SwarmMembership {
     if (!key.get().text().equals(saved.get().lock().key())) {
       return CompletableFuture.failedFuture(EngineErrors.wrongUnlockKey());
     }
+    givenKey = key.get().text();
     setLock(Lock.OPEN);
-    startComponents(saved.get());
+    startUnlessLocked(saved.get());
     var done = new CompletableFuture<Void>();
     awaitActive(done);
     return done;
@@ -228,6 +232,15 @@ public final class SwarmMembership {
     return isDetached() ? failEncrypted(true) : joinClient.join(request, advertiseAddress);
   }
 
+  /** Starts the node after a manager has admitted it. */
+  void entered(JoinTarget through) {
+    raftJoin.firstTarget(Optional.of(through));
+    startWithAnyCertificate(daemon.machine().saved().orElseThrow());
+    if (daemon.isManager()) {
+      daemon.world().changed();
+    }
+  }
+
   /** Fails to start on encrypted state. Docker erases what a failed init or join leaves behind. */
   private <T> CompletableFuture<T> failEncrypted(boolean erases) {
     if (erases) {
@@ -241,6 +254,7 @@ public final class SwarmMembership {
    * unlock key, so a manager with autolock stays stopped (moby issue 36852).
    */
   void stopToForce() {
+    raftJoin.firstTarget(Optional.empty());
     raftJoin.stop();
     daemon.stopAgent();
     var unused = daemon.machine().containers().tasks().end(ContainerRuntime.KILLED);
@@ -288,9 +302,11 @@ public final class SwarmMembership {
     if (daemon.machine().saved().isEmpty() || isDetached()) {
       return CompletableFuture.failedFuture(EngineErrors.notPartOfSwarm());
     }
-    Optional<EngineException> error = LeaveRules.error(daemon, isLocked());
-    if (error.isPresent() && !force) {
-      return CompletableFuture.failedFuture(error.get());
+    if (!force && isLocked()) {
+      return CompletableFuture.failedFuture(EngineErrors.lockedLeaves());
+    }
+    if (!force && daemon.manager().isPresent()) {
+      return LeaveRules.refuse(daemon);
     }
     leaveSwarm();
     return daemon.process().sleep(LEAVE_NANOS);
@@ -302,6 +318,7 @@ public final class SwarmMembership {
     lock = Lock.OPEN;
     resumed = false;
     supervisor.reset();
+    raftJoin.firstTarget(Optional.empty());
     raftJoin.stop();
     daemon.stopAgent();
     daemon.machine().containers().forgetTasks();
@@ -320,35 +337,5 @@ public final class SwarmMembership {
         daemon.world().network().reset(daemon.hostname(), other);
       }
     }
-  }
-
-  // ---- Messages from other nodes
-
-  public void onJoinRequest(String from, SwarmMessage.JoinRequest request) {
-    joinProxy.join(from, request);
-  }
-
-  public void onJoinReply(SwarmMessage.JoinReply reply) {
-    if (!joinProxy.relayReply(reply)) {
-      joinClient.onReply(reply);
-    }
-  }
-
-  public void onRaftJoinRequest(String from, SwarmMessage.RaftJoinRequest request) {
-    joinProxy.raftJoin(from, request);
-  }
-
-  public void onRaftJoinReply(SwarmMessage.RaftJoinReply reply) {
-    raftJoin.onReply(reply);
-  }
-
-  /** Starts the manager if a Raft message arrives while the node is joining the group. */
-  public void onRaftMessage(RaftEnvelope envelope) {
-    raftJoin.onRaftMessage(envelope);
-  }
-
-  /** Drops the joins forwarded to an unreachable peer; they time out. */
-  public void unreachable(String peer) {
-    joinProxy.unreachable(peer);
   }
 }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.world.node;
 import dev.swarmsim.simulator.check.AgentTalk;
 import dev.swarmsim.simulator.check.ContainerAttachment;
 import dev.swarmsim.simulator.check.ControlCall;
+import dev.swarmsim.simulator.check.MemberOwner;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
@@ -13,6 +14,9 @@ import java.util.function.Supplier;
 public interface DaemonListener {
   /** Called when a Raft member starts. */
   void memberStarted(MemberStart start);
+
+  /** Called when a manager finds its Raft id in a configuration. */
+  default void memberOwned(MemberOwner owner) {}
 
   /**
    * Called after each step of a Raft member.

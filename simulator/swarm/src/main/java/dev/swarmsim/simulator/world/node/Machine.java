@@ -39,6 +39,7 @@ public final class Machine {
 
   private Optional<NodeDescription> description = Optional.empty();
 
+  private long knownCommit;
   private int swarmsBegun;
   private final MachineAddress ip;
   private Optional<NodeCertificate> certificate = Optional.empty();
@@ -204,6 +205,9 @@ public final class Machine {
   }
 
   public void saved(Optional<SavedNode> now) {
+    if (!now.map(SavedNode::raftId).equals(saved.map(SavedNode::raftId))) {
+      knownCommit = 0;
+    }
     saved = now;
     savedChanged.run();
     host.reportChange();
@@ -213,6 +217,18 @@ public final class Machine {
       rootDigest = "";
       networks.leftSwarm();
     }
+  }
+
+  /**
+   * Returns the last stored entry that its member has known to be committed. SwarmKit writes each
+   * new commit index to its log, and our Raft library only with the next entry.
+   */
+  public long knownCommit() {
+    return knownCommit;
+  }
+
+  public void knowsCommit(long index) {
+    knownCommit = Math.max(knownCommit, index);
   }
 
   /** Changes the saved state; does nothing outside a swarm. */

@@ -28,6 +28,9 @@ public final class RaftGroups {
   /** The groups that began with a backup, and those that were forced from them. */
   private final Set<String> restored = new TreeSet<>();
 
+  /** How often each member has started, on any machine. */
+  private final Map<Long, Integer> starts = new HashMap<>();
+
   private Store latestStore;
   private final Map<String, CommittedState> states = new HashMap<>();
 
@@ -64,6 +67,21 @@ public final class RaftGroups {
     join(first, former);
     restored.add(group);
     return group;
+  }
+
+  /** Counts a start of a member. */
+  public void started(MemberId member) {
+    starts.merge(member.value(), 1, Integer::sum);
+  }
+
+  /** Returns how often a member has started. */
+  public int starts(MemberId member) {
+    return starts.getOrDefault(member.value(), 0);
+  }
+
+  /** Returns whether a group began with a backup. */
+  public boolean isRestored(String group) {
+    return restored.contains(group);
   }
 
   /** Returns whether any group began with a backup. */

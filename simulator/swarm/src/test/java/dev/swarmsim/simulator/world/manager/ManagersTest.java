@@ -117,7 +117,7 @@ class ManagersTest {
   }
 
   @Test
-  void promotedNodeRejoinsRaftAfterTheLeaderIsLost() {
+  void promotedNodeGetsNoIdFromALeaderWithoutAQuorum() {
     Swarm.holds(
         "managers: 3, workers: 1",
         """
@@ -126,7 +126,7 @@ class ManagersTest {
           - {at: 61s, on: m1, docker: node promote w1}
           - {at: 62s, id: cut, partition: [[m1, w1], [m2, m3]]}
           - {at: 62s, resume: w1}
-          - {at: 66s, on: w1, docker: node ls, shows: Leader}
+          - {at: 66s, on: w1, docker: node ls, refused: Manager is being prepared}
           - {at: 67s, crash: m1}
           - {at: 2m, heal: all}
           - {at: 5m, on: w1, docker: node demote m1}

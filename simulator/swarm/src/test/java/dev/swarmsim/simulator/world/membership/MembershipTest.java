@@ -108,6 +108,60 @@ class MembershipTest {
   }
 
   @Test
+  void reinstalledManagerIsANewMemberBesideTheDeadOne() {
+    Swarm.holds(
+        "managers: 3",
+        """
+        steps:
+          - {at: 12s, replace: m1}
+          - {at: 72s, on: m3, docker: swarm join-token -q manager, as: TOKEN}
+          - {at: 73s, on: m1, docker: swarm join --token $TOKEN m3, shows: as a manager}
+          - {at: 100s, crash: m2}
+          - {at: 150s, on: m3, docker: node ls, refused: does not have a leader}
+        """);
+  }
+
+  @Test
+  void failedJoinOfTheRaftGroupStopsANodeThatWasNeverReady() {
+    Swarm.holds(
+        "managers: 3",
+        """
+        steps:
+          - {at: 10s, crash: m3}
+          - {at: 70s, on: m2, docker: node demote m3}
+          - {at: 80s, stop: m1}
+          - {at: 140s, restart: m3}
+          - {at: 220s, restart: m1}
+          - {at: 300s, on: m3, docker: info, shows: ["Swarm: error", "can't initialize raft node"]}
+          - {at: 301s, kill: m3, for: 1s}
+          - {at: 340s, on: m3, docker: info, shows: ["Swarm: active", "Is Manager: false"]}
+        """);
+  }
+
+  @Test
+  void promotedWorkerCallsAnotherManagerIfItsFirstIsGone() {
+    Swarm.holds(
+        "managers: 3, workers: 1",
+        """
+        steps:
+          - {at: 10s, crash: m1}
+          - {at: 60s, on: m2, docker: node promote w1}
+          - {at: 180s, on: w1, docker: node ls, shows: Leader}
+        """);
+  }
+
+  @Test
+  void nodeThatIsRemovedByForceStopsItsTasks() {
+    var swarm = Swarm.of("managers: 1, workers: 1");
+    swarm.docker("m1", "service create --name web --mode global nginx");
+
+    swarm.docker("m1", "node rm --force w1");
+    swarm.pass(15);
+
+    assertEquals("", swarm.docker("w1", "ps -q"));
+  }
+
+  @Test
   void readyNodeIsRemovedByForceOnlyAndDoesNotNotice() {
     var swarm = Swarm.of("managers: 1, workers: 1");
     swarm.pass(5);

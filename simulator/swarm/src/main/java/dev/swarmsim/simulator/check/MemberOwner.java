@@ -1,0 +1,23 @@
+package dev.swarmsim.simulator.check;
+
+import java.util.function.Consumer;
+
+/**
+ * A running manager that has found its Raft id in a configuration. Internal: not a supported API.
+ *
+ * @param nodeId the id of the manager's node
+ * @param ownerId the node id that the configuration has for this member
+ */
+public record MemberOwner(long timeNanos, String node, String nodeId, String ownerId) {
+  static final String CHECK = "own-member";
+
+  /** A manager under another node's id votes for a member whose log and votes it lacks. */
+  void check(Consumer<Violation> violations) {
+    if (!nodeId.equals(ownerId)) {
+      String text =
+          "%s is the node %s, but runs the Raft member of the node %s"
+              .formatted(node, nodeId, ownerId);
+      violations.accept(new Violation(CHECK, timeNanos, text));
+    }
+  }
+}
