@@ -172,11 +172,15 @@ class Lab:
         for machine in self.machines.values():
             machine.stop()
         self.switch.end()
-        root = Path("/sys/fs/cgroup")
-        for group in (root / self.directory.name, *root.glob(f"*/{self.directory.name}")):
-            for path, _, _ in os.walk(group, topdown=False):
-                with contextlib.suppress(OSError):
-                    os.rmdir(path)
+        remove_control_groups(self.directory.name)
+
+
+def remove_control_groups(name: str) -> None:
+    root = Path("/sys/fs/cgroup")
+    for group in (root / name, *root.glob(f"*/{name}")):
+        for path, _, _ in os.walk(group, topdown=False):
+            with contextlib.suppress(OSError):
+                os.rmdir(path)
 
 
 @contextlib.contextmanager
