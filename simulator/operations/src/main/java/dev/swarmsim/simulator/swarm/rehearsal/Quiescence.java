@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import dev.swarmsim.scheduler.placement.NodeUsage;
+import dev.swarmsim.scheduler.placement.SchedulerLoop;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
@@ -29,11 +30,15 @@ final class Quiescence {
   /** The longest wait for a task's next state; a longer restart delay is a schedule. */
   private static final long TRANSITION_NANOS = TimeUnit.MINUTES.toNanos(15);
 
+  /** Covers the scheduler's debounce, and the commits in which it follows a node's new state. */
+  private static final long REACTION_NANOS = 4 * SchedulerLoop.DEBOUNCE_NANOS;
+
   private final SwarmProbe probe;
   private final RestartLoops loops;
   private final Map<String, Long> changedNanos = new HashMap<>();
 
   private long disturbedNanos;
+  private long nodeChangedNanos;
 
   Quiescence(SwarmProbe probe, RestartLoops loops) {
     this.loops = loops;
@@ -55,6 +60,8 @@ final class Quiescence {
         changedNanos.put(task.getServiceId(), commit.timeNanos());
       } else if (event.object() instanceof Service service) {
         changedNanos.put(service.getId(), commit.timeNanos());
+      } else if (event.object() instanceof Node) {
+        nodeChangedNanos = commit.timeNanos();
       }
     }
   }
@@ -71,7 +78,8 @@ final class Quiescence {
       return waitedNanos >= DETECTION_NANOS;
     }
     return (waitedNanos >= DETECTION_NANOS
-            || store.all(ObjectKind.NODE).stream().allMatch(this::isCurrent))
+            || (nowNanos - nodeChangedNanos >= REACTION_NANOS
+                && store.all(ObjectKind.NODE).stream().allMatch(this::isCurrent)))
         && store.all(ObjectKind.SERVICE).stream()
             .allMatch(service -> isQuiet(store, service, nowNanos))
         && !mayEndLoop(nowNanos);
