@@ -10,7 +10,7 @@ from .simulated import Refused, Simulated
 # From the best to the worst.
 EQUAL, TIMING, LISTED, DIFFERENT = VERDICTS = ["equal", "timing", "listed", "different"]
 FIRST_ADDRESS = "a node of Docker 20.10 joins the Raft group only through the address in its `swarm join`"
-MOVED_AGENT = "its agent wins a race at the daemon's start"
+MOVED_AGENT = "its agent is faster than its manager at the daemon's start, and connects to another"
 FIXED_VERSION = 23
 RESTARTS = ("start", "restart", "wipe", "backup", "restore", "move-state", "readdress")
 

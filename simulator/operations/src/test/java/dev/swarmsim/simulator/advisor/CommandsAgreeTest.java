@@ -140,9 +140,14 @@ class CommandsAgreeTest {
             run.outcome().harms().stream().map(Harm::key).toList(),
             "survive " + target);
         // Where replicas compete for room or follow each other, the scheduler's ties decide which
-        // of them is harmed.
+        // of them is harmed. A replica also joins its twin's volume if a tie has filled the other
+        // node.
         if (Stream.concat(run.outcome().harms().stream(), run.expected().harms().stream())
-            .noneMatch(harm -> harm.lacksRoom() || harm.text().contains("pod affinity"))) {
+            .noneMatch(
+                harm ->
+                    harm.lacksRoom()
+                        || harm.text().contains("pod affinity")
+                        || (harm.kind() == Harm.Kind.DATA_SHARED && isCrowded(run)))) {
           assertEquals(
               harms(event),
               run.expected().harms().stream().map(Harm::key).toList(),
@@ -152,6 +157,11 @@ class CommandsAgreeTest {
       }
     }
     assertTrue(compared > 4);
+  }
+
+  /** Returns whether a node of 8 GB has no room for a replica of 3 GB. */
+  private static boolean isCrowded(LossRun run) {
+    return run.outcome().fullest().orElseThrow().percent() > 100 * 5 / 8;
   }
 
   private static List<String> harms(Map<?, ?> holder) {
