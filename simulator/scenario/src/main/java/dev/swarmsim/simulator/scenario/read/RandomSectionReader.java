@@ -36,6 +36,9 @@ final class RandomSectionReader {
       List.of("pick", "from", "during", "for", "budget", "operations", "commands", "vary");
   private static final int TRIES = 12;
 
+  /** Enough to draw a value that one seed in twenty gets, which would otherwise fail that run. */
+  private static final int VARIATION_TRIES = 150;
+
   private final ClusterLayout cluster;
   private final ScenarioParser steps;
 
@@ -309,7 +312,7 @@ final class RandomSectionReader {
 
   private void validate(Node node, Template.Keys vary) {
     ScenarioSpec any = ScenarioSpec.on(cluster, "any").build();
-    for (int seed = 1; seed <= TRIES; seed++) {
+    for (int seed = 1; seed <= VARIATION_TRIES; seed++) {
       var own = new Problems("vary", "");
       Variation.of(any, vary, new RandomStreams(seed).stream("try"), own);
       if (!own.none()) {

@@ -291,6 +291,18 @@ final class ScenarioReaderTest {
   }
 
   @Test
+  void rareVariationWithMoreManagersThanTheClusterIsRefused() {
+    String random =
+        "random: {from: [crash], during: 1s..9s, vary: {managers: {any: [1, 2, 3, 3, 3, 5]}}}";
+
+    var error = assertThrows(ScenarioException.class, () -> read(withLines(random)));
+
+    assertEquals(
+        List.of("vary: managers must be a whole number from 1 to 3, not \"5\""),
+        error.problems().stream().map(Problem::message).toList());
+  }
+
+  @Test
   void everyExampleOfTheCatalogueCanBeRead() throws ScenarioException {
     String web = "{at: 0s, on: m1, docker: service create --name web nginx}";
     for (ScenarioCatalogue.ActionEntry entry : ScenarioCatalogue.actions()) {
