@@ -135,7 +135,7 @@ final class Backups {
               machine.rootDigest(),
               machine.agentState(),
               log,
-              Math.max(machine.knownCommit(), log.hardState().commit()),
+              Math.max(machine.commit().index(), log.hardState().commit()),
               machine.daemon().isPresent() ? -1 : groups.starts(new MemberId(node.get().raftId())),
               new TreeMap<>()));
       report(injection, "the swarm state of %s is saved as \"%s\"".formatted(hostname, name), log);
@@ -225,7 +225,8 @@ final class Backups {
             .toList();
     String group = isCurrent(copy, machine) ? copy.node().group() : groups.restore(id);
     machine.saved(Optional.of(copy.node().withMember(id.value(), group).withManagers(managers)));
-    machine.knowsCommit(copy.commit());
+    machine.commit().append(copy.commit());
+    machine.commit().flush();
     machine.certificate(copy.certificate());
     machine.rootDigest(copy.rootDigest());
     copy.tasks().ifPresent(machine::agentState);

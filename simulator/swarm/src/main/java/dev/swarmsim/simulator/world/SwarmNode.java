@@ -34,6 +34,9 @@ final class SwarmNode implements NodeSoftware {
 
   @Override
   public void start(SimProcess process, Start how) {
+    if (how != Start.CLEAN) {
+      machine.commit().loseBuffer();
+    }
     int lostContainers =
         switch (how) {
           case CLEAN -> 0;
@@ -94,6 +97,7 @@ final class SwarmNode implements NodeSoftware {
 
   @Override
   public void stopped() {
+    machine.commit().flush();
     containers.forgetTasks();
   }
 

@@ -179,14 +179,15 @@ public final class Manager implements RaftHost.Application, MemberList {
               voter.name(),
               voter.address(),
               leader.equals(Optional.of(voter.id())),
-              voter.id().equals(id) || isReachable(voter.address())));
+              voter.id().equals(id) || isReachable(voter)));
     }
     return members;
   }
 
   /** A member with a new address still sends messages, but cannot be reached. */
-  private boolean isReachable(String address) {
-    return peerTracker.isReachable(address) && !world.machines().at(address).hasMoved();
+  private boolean isReachable(dev.swarmsim.raft.Member member) {
+    return peerTracker.isReachable(member.address())
+        && !world.machines().at(member.address()).hasLostAddressOf(member.id().value());
   }
 
   /** Returns whether a voter has this address. */
@@ -280,7 +281,7 @@ public final class Manager implements RaftHost.Application, MemberList {
         .memberStepped(
             new MemberStep(world.nowNanos(), machine.hostname(), group, raft(), input, effects),
             leaderName);
-    machine.knowsCommit(Math.min(raft().commitIndex(), raft().log().durableIndex()));
+    machine.commit().append(Math.min(raft().commitIndex(), raft().log().durableIndex()));
     if (leadership.isPresent()) {
       leadership.get().stepped();
     }

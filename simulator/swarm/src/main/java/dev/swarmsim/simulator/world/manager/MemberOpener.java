@@ -56,7 +56,7 @@ public final class MemberOpener {
       DurableState state = opened.state();
       long base = state.snapshot().map(snapshot -> snapshot.last().index()).orElse(0L);
       long last = state.entries().isEmpty() ? base : state.entries().getLast().index();
-      long known = Math.min(last, Math.max(applied, machine.knownCommit()));
+      long known = Math.min(last, Math.max(applied, machine.commit().index()));
       long index = Math.max(Math.max(base, known), state.hardState().commit()) + 1;
       long term = state.hardState().term() + 1;
       var alone = new Entry(index, term, new Entry.Membership(Configuration.of(List.of(self))));

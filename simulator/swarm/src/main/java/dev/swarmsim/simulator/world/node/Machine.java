@@ -11,7 +11,9 @@ import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -39,7 +41,11 @@ public final class Machine {
 
   private Optional<NodeDescription> description = Optional.empty();
 
-  private long knownCommit;
+  private CommitOnDisk commit = new CommitOnDisk();
+
+  /** The address of each Raft member that ran here before the current one, by its id. */
+  private final Map<Long, String> formerMembers = new HashMap<>();
+
   private int swarmsBegun;
   private final MachineAddress ip;
   private Optional<NodeCertificate> certificate = Optional.empty();
@@ -115,6 +121,12 @@ public final class Machine {
   /** Returns whether this is a Raft member that no longer has the address its peers connect to. */
   public boolean hasMoved() {
     return !ip.has(ip.registered()) && saved.filter(node -> node.raftId() != 0).isPresent();
+  }
+
+  /** Returns whether a member that runs or ran here has an address that the machine has lost. */
+  public boolean hasLostAddressOf(long raftId) {
+    String former = formerMembers.get(raftId);
+    return former == null ? hasMoved() : !ip.has(former);
   }
 
   /** Returns the node's certificate; empty outside a swarm. */
@@ -206,7 +218,11 @@ public final class Machine {
 
   public void saved(Optional<SavedNode> now) {
     if (!now.map(SavedNode::raftId).equals(saved.map(SavedNode::raftId))) {
-      knownCommit = 0;
+      commit = new CommitOnDisk();
+      saved
+          .filter(old -> old.raftId() != 0)
+          .ifPresent(old -> formerMembers.put(old.raftId(), ip.registered()));
+      now.map(SavedNode::raftId).ifPresent(formerMembers::remove);
     }
     saved = now;
     savedChanged.run();
@@ -219,16 +235,9 @@ public final class Machine {
     }
   }
 
-  /**
-   * Returns the last stored entry that its member has known to be committed. SwarmKit writes each
-   * new commit index to its log, and our Raft library only with the next entry.
-   */
-  public long knownCommit() {
-    return knownCommit;
-  }
-
-  public void knowsCommit(long index) {
-    knownCommit = Math.max(knownCommit, index);
+  /** Returns the commit index that SwarmKit would find in the log of the machine's member. */
+  public CommitOnDisk commit() {
+    return commit;
   }
 
   /** Changes the saved state; does nothing outside a swarm. */

@@ -122,6 +122,30 @@ class MembershipTest {
   }
 
   @Test
+  void forcedClusterKeepsTheLastWriteAfterAnOrderlyStop() {
+    Swarm.holds("managers: 3", forceAfter("stop", "shows: last"));
+  }
+
+  @Test
+  void forcedClusterDropsTheLastWriteAfterAPowerCut() {
+    Swarm.holds("managers: 3", forceAfter("crash", "lacks: last"));
+  }
+
+  private static String forceAfter(String fault, String expectation) {
+    return """
+    steps:
+      - {at: 10s, on: m1, docker: node update --label-add first=1 m1}
+      - {at: 11s, on: m1, docker: node update --label-add last=1 m1}
+      - {at: 15s, crash: [m2, m3]}
+      - {at: 15s, %s: m1, for: 5s}
+      - {at: 60s, on: m1, docker: swarm init --force-new-cluster}
+      - {at: 90s, on: m1, docker: "node inspect -f {{.Spec.Labels}} m1", shows: first}
+      - {at: 91s, on: m1, docker: "node inspect -f {{.Spec.Labels}} m1", %s}
+    """
+        .formatted(fault, expectation);
+  }
+
+  @Test
   void failedJoinOfTheRaftGroupStopsANodeThatWasNeverReady() {
     Swarm.holds(
         "managers: 3",

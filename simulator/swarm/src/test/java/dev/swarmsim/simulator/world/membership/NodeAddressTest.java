@@ -83,6 +83,20 @@ final class NodeAddressTest {
   }
 
   @Test
+  void formerMemberStaysUnreachableWhenItsMachineJoinsFromANewAddress() {
+    Swarm.holds(
+        "managers: 3",
+        """
+        steps:
+          - {at: 10s, on: m3, docker: swarm leave --force}
+          - {at: 20s, readdress: m3, ip: 10.9.0.8}
+          - {at: 60s, on: m1, docker: swarm join-token -q manager, as: TOKEN}
+          - {at: 61s, on: m3, docker: swarm join --token $TOKEN m1}
+          - {at: 2m, on: m1, docker: "node ls --format '{{.Status}} {{.ManagerStatus}}'", shows: Down Unreachable}
+        """);
+  }
+
+  @Test
   void forcedClusterAtANewAddressHasOnlyTheWorkersThatJoinThere() {
     Swarm.holds(
         "managers: 1, workers: 1, spare: 1",

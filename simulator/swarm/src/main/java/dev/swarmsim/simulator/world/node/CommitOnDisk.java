@@ -1,0 +1,32 @@
+package dev.swarmsim.simulator.world.node;
+
+/**
+ * The commit index in a manager's log, which decides what a forced new cluster keeps.
+ *
+ * <p>Our Raft library writes a new commit index only with the next entry. SwarmKit appends it at
+ * once, but to a buffer (etcd, {@code WAL.Save}), which the next entry or an orderly stop flushes.
+ * So the last write survives a force after an orderly stop, and is dropped after a crash.
+ */
+public final class CommitOnDisk {
+  private long buffered;
+  private long flushed;
+
+  /** Returns the index that the log has once it is closed. */
+  public long index() {
+    return Math.max(buffered, flushed);
+  }
+
+  /** Notes that a stored entry is committed. */
+  public void append(long index) {
+    buffered = Math.max(buffered, index);
+  }
+
+  public void flush() {
+    flushed = index();
+  }
+
+  /** Forgets what a daemon had not flushed when it died. */
+  public void loseBuffer() {
+    buffered = 0;
+  }
+}
