@@ -9,8 +9,11 @@ from collections.abc import Callable
 from ..engine import Failure
 from .model import MACHINES, Outcome, Reply, result
 
-# In seconds. A rest lasts until two looks agree and nothing is on its way. A healed partition costs one more election.
-REST, REST_AFTER_HEAL, BETWEEN_LOOKS, MOST_LOOKS = 40, 70, 12, 6
+# In seconds. A rest lasts until two looks agree and nothing is on its way.
+REST, BETWEEN_LOOKS, MOST_LOOKS = 40, 12, 6
+# A healed partition costs one more election. A manager that a forced cluster has removed gives up its role, waits,
+# and joins again, which takes Docker up to 106 s. Two looks can agree during that wait.
+LONGER_RESTS = {"heal": 70, "force-new-cluster": 110}
 # A command that takes longer hangs. Docker's own timeouts are shorter.
 COMMAND_SECONDS = 70
 IMAGE = "nginx:1.27"
@@ -30,6 +33,7 @@ class Swarm(ABC):
         self.backups: set[str] = set()
         self.errors: dict[str, str] = {}
         self.operations = self.looks = 0
+        self.next_rest = REST
         # The number of the operation after which each write was acknowledged.
         self.acknowledged: dict[str, int] = {}
         self.log: list[str] = []
@@ -177,10 +181,12 @@ class Swarm(ABC):
         self.operations += 1
         action, _, seconds = operation.partition(" +")
         outcome = {"result": result(self.act(action))}
+        self.next_rest = max(self.next_rest, LONGER_RESTS.get(action.split()[0], REST))
         if seconds:
             self.sleep(int(seconds))
             return outcome
-        return outcome | self.rest(REST_AFTER_HEAL if action == "heal" else REST)
+        rest, self.next_rest = self.next_rest, REST
+        return outcome | self.rest(rest)
 
     def rest(self, seconds: float) -> Outcome:
         self.sleep(seconds)

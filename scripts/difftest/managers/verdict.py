@@ -1,5 +1,7 @@
 """Plays a stored sequence on swarmsim, and judges the first difference. After it the two swarms have diverged."""
 import contextlib
+import itertools
+import re
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -11,6 +13,7 @@ from .simulated import Refused, Simulated
 EQUAL, TIMING, LISTED, DIFFERENT = VERDICTS = ["equal", "timing", "listed", "different"]
 FIRST_ADDRESS = "a node of Docker 20.10 joins the Raft group only through the address in its `swarm join`"
 MOVED_AGENT = "its agent is faster than its manager at the daemon's start, and connects to another"
+STAYS_DOWN = "Docker 20.10 sometimes lists a restarted manager as down although it works"
 FIXED_VERSION = 23
 RESTARTS = ("start", "restart", "wipe", "backup", "restore", "move-state", "readdress")
 
@@ -46,7 +49,19 @@ def listed(sequence: Sequence, number: int, ours: Outcome) -> str:
     for moved in (operation.split()[1] for operation in done if operation.startswith("readdress")):
         if (real.get(moved), ours.get(moved)) == ("active manager, no write", "pending manager, no write"):
             return MOVED_AGENT
-    return ""
+    return STAYS_DOWN if stays_down(done, real, ours) else ""
+
+
+def stays_down(done: list[str], real: Outcome, ours: Outcome) -> bool:
+    """Returns whether a manager that has just restarted takes writes, but is down in Docker's list, and nothing else differs."""
+    since_rest = [done[-1], *itertools.takewhile(lambda operation: " +" in operation, reversed(done[:-1]))]
+    for machine in (words[1] for words in map(str.split, since_rest) if words[0] in RESTARTS):
+        as_ready = {key: re.sub(rf"({machine}\.\d+) Down Reachable", r"\1 Ready Reachable", text) for key, text in real.items()}
+        # A node that is down loses its task of the global service.
+        as_ready["agents"] = " ".join(sorted({*real.get("agents", "").split(), machine}))
+        if real.get(machine) == "active manager, writes" and as_ready == ours and as_ready | {"agents": real["agents"]} != real:
+            return True
+    return False
 
 
 def describe(real: Outcome, ours: Outcome) -> str:

@@ -48,8 +48,17 @@ class StoredSequences(unittest.TestCase):
 
 class Rules(unittest.TestCase):
     def test_the_manual_lists_each_accepted_difference(self) -> None:
-        for line in (verdict.FIRST_ADDRESS, verdict.MOVED_AGENT):
+        for line in (verdict.FIRST_ADDRESS, verdict.MOVED_AGENT, verdict.STAYS_DOWN):
             self.assertIn(line, DIFFERENCES.read_text())
+
+    def test_a_working_manager_that_is_down_is_excused_only_after_its_restart_and_only_alone(self) -> None:
+        ours = {"n1": "active manager, writes", "agents": "n1 n2", "nodes on n1": "n1.1 Ready Reachable, n2.1 Ready"}
+        real = ours | {"agents": "n2", "nodes on n1": "n1.1 Down Reachable, n2.1 Ready"}
+        self.assertTrue(verdict.stays_down(["restart n1 +3", "wait"], real, ours))
+        self.assertFalse(verdict.stays_down(["restart n1", "wait"], real, ours))
+        self.assertFalse(verdict.stays_down(["restart n2"], real, ours))
+        self.assertFalse(verdict.stays_down(["restart n1"], real | {"n2": "error"}, ours))
+        self.assertFalse(verdict.stays_down(["restart n1"], ours | {"agents": "n2"}, ours))
 
     def test_a_seed_draws_the_same_operations_and_starts_only_what_is_down(self) -> None:
         seen = dict.fromkeys(MACHINES, "active manager, writes")
