@@ -19,6 +19,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
+import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
@@ -172,6 +173,8 @@ class ImportSavedOutputTest {
     assertTrue(advice.matches("(?s).*grep ENCRYPTED.*--force-new-cluster.*"), advice);
     assertContains("The effect on other nodes is unknown", advice);
     assertFalse(advice.contains("Nothing is lost"), advice);
+    assertContains("grep ENCRYPTED", shell(home).type("explain", alone, "quorum").out());
+    assertTrue(ImportGap.mayHideAutolock(completed.capture()), "the earlier import may be old");
     assertEquals(List.of("manager-3"), completed.liveManagers());
     assertEquals(shop().objects().getNodesCount(), completed.objects().getNodesCount());
   }

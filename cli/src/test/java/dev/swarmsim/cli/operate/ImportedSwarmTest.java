@@ -252,6 +252,21 @@ class ImportedSwarmTest {
   }
 
   @Test
+  void recoverStartsTheManagerThatStillHasItsData() throws Exception {
+    Path file =
+        Files.writeString(
+            home.resolve("a.yaml"),
+            """
+            scenario: 1
+            name: one-is-wiped
+            cluster: {managers: 3}
+            steps: [{at: 30s, replace: m3}, {at: 2m, crash: m2}, {at: 200s, on: m1, docker: info}]
+            """);
+
+    assertContains("Start m2. Only if", type(7, "recover", file, "--runs", "1"));
+  }
+
+  @Test
   void recoverRejoinsOtherSurvivors() throws Exception {
     WorldStage real = open(scenario("cluster: {managers: {count: 5, zones: [a, b]}, workers: 1}"));
     Path file =
@@ -262,7 +277,8 @@ class ImportedSwarmTest {
 
     List.of("--label-add zone=b m4", "3 of 3 managers up", "3 of 5 managers up")
         .forEach(part -> assertContains(part, text));
-    assertFalse(text.contains("SWMTKN") || text.contains("autolock"), text);
+    assertFalse(text.contains("SWMTKN") || text.contains("do not force"), text);
+    assertTrue(text.matches("(?s).*grep ENCRYPTED.*--force-new-cluster.*"), "it may be on by now");
     assertContains("surviving manager: m4, m5", type(2, "recover", file, "--from", "m1"));
   }
 

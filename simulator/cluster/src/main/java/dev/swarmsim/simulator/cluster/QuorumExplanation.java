@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.scenario.ClusterWords;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class QuorumExplanation {
     OFF("has no power", "restart"),
     STOPPED("has power, but its member does not run", "restart"),
     PAUSED("is paused", "resume"),
+    LOCKED("is locked", "run docker swarm unlock on"),
     CUT_OFF("runs, but is cut off", "heal"),
     EMPTY("has no data of this cluster, so a restart does not help", "");
 
@@ -42,7 +44,14 @@ final class QuorumExplanation {
   private final ClusterWords words;
   private final QuorumRepair repair;
   private final Quorum quorum;
+
+  /** The machines of the voters, each once. */
+  private final List<String> machines;
+
   private final List<String> missing;
+
+  /** The machines that joined again, whose former members still vote. */
+  private final List<String> rejoined;
 
   QuorumExplanation(SimCluster cluster, Quorum quorum) {
     this.cluster = cluster;
@@ -50,7 +59,10 @@ final class QuorumExplanation {
     this.words = cluster.orchestrator().words();
     this.repair = cluster.repair();
     this.quorum = quorum;
-    this.missing = quorum.voters().stream().filter(one -> !quorum.reach().contains(one)).toList();
+    this.machines = quorum.voters().stream().distinct().toList();
+    this.missing = machines.stream().filter(one -> !quorum.reach().contains(one)).toList();
+    this.rejoined =
+        machines.stream().filter(one -> Collections.frequency(quorum.voters(), one) > 1).toList();
   }
 
   void explain(ExplanationText text) {
@@ -60,7 +72,8 @@ final class QuorumExplanation {
       return;
     }
     text.title((quorum.isReached() ? "quorum: " : "no quorum: ") + count());
-    quorum.voters().forEach(voter -> text.now(voter + " " + state(voter)));
+    machines.forEach(voter -> text.now(voter + " " + state(voter)));
+    rejoined.forEach(one -> text.now(one + " joined again, and what it was before still counts"));
     if (quorum.isReached()) {
       explainReached(text);
     } else {
@@ -121,9 +134,10 @@ final class QuorumExplanation {
     if (!machine.powered()) {
       return Absence.OFF;
     }
-    return machine.processes().stream().anyMatch(SimProcess::paused)
-        ? Absence.PAUSED
-        : Absence.STOPPED;
+    if (machine.processes().stream().anyMatch(SimProcess::paused)) {
+      return Absence.PAUSED;
+    }
+    return repair.isLocked(voter) ? Absence.LOCKED : Absence.STOPPED;
   }
 
   /** Returns the faults that bring the missing voters back; empty if none can return. */
@@ -136,23 +150,38 @@ final class QuorumExplanation {
         faults.add(fault + " " + String.join(" ", nodes));
       }
     }
+    List<String> locked = missing.stream().filter(this::needsUnlock).toList();
+    if (!locked.isEmpty()) {
+      faults.add(Absence.LOCKED.fault + " " + Prose.list(locked));
+    }
     if (quorum.up().size() > quorum.reach().size()) {
       faults.add("heal the network");
     }
     return faults.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", faults));
   }
 
+  private boolean needsUnlock(String voter) {
+    return switch (absence(voter)) {
+      case LOCKED -> true;
+      case OFF, STOPPED -> repair.startsLocked(voter);
+      case PAUSED -> repair.isLocked(voter);
+      case CUT_OFF, EMPTY -> false;
+    };
+  }
+
   private void explainLost(ExplanationText text) {
-    long withData = quorum.voters().stream().filter(one -> !isEmpty(one)).count();
-    boolean canForce =
-        quorum.voters().stream()
-            .anyMatch(one -> !isEmpty(one) && repair.insteadOfForce(one).isEmpty());
+    List<String> withData = machines.stream().filter(one -> !isEmpty(one)).toList();
+    String lastResort =
+        withData.isEmpty()
+            ? "restore a backup"
+            : withData.stream().anyMatch(one -> repair.insteadOfForce(one).isEmpty())
+                ? "force a new cluster on one that has it"
+                : "keep that data, and see below";
     String remedy =
-        withData >= quorum.need()
+        withData.size() >= quorum.need()
             ? "%s; with %d more, the quorum is back, and no committed write is lost"
                 .formatted(revival().orElseThrow(), quorum.need() - quorum.reach().size())
-            : "too few have their data for a quorum; "
-                + (canForce ? "force a new cluster on one that has it" : "restore a backup");
+            : "too few have their data for a quorum; " + lastResort;
     text.conclude(new Conclusion("no write commits, and no leader can be elected", rule(), remedy));
     if (quorum.up().size() >= quorum.need()) {
       // Beside members that still run, a forced cluster would be a second one.
@@ -161,25 +190,47 @@ final class QuorumExplanation {
     Optional<String> survivor =
         quorum.up().stream()
             .filter(node -> view.names().contains(node) && view.member(node).isPresent())
-            .max(Comparator.comparing(node -> view.member(node).orElseThrow().log().last()));
+            .max(Comparator.comparing(node -> view.member(node).orElseThrow().log().last()))
+            .or(() -> lockedSurvivor(withData));
     if (survivor.isPresent()) {
-      List<String> gone = missing.stream().filter(one -> !quorum.up().contains(one)).toList();
-      String condition =
-          "if %s %s gone for good".formatted(Prose.list(gone), gone.size() == 1 ? "is" : "are");
-      List<String> instead = repair.insteadOfForce(survivor.get());
-      if (instead.isEmpty()) {
-        addCommands(
-            "%s, force a new cluster on %s; it loses the writes that %2$s lacks:"
-                .formatted(condition, survivor.get()),
-            repair.force(survivor.get()),
-            text);
-      } else {
-        text.title(
-            "even %s, do not force a new cluster on %s:".formatted(condition, survivor.get()));
-        instead.forEach(text::title);
-      }
+      addForce(survivor.get(), text);
     } else {
-      addRestore(withData == 0 ? "without a survivor" : "if none can return", text);
+      addRestore(withData.isEmpty() ? "without a survivor" : "if none can return", text);
+    }
+  }
+
+  /** Returns a machine that has the data behind its unlock key, which a restore would erase. */
+  private Optional<String> lockedSurvivor(List<String> withData) {
+    return withData.stream()
+        .filter(repair::startsLocked)
+        .filter(one -> absence(one) != Absence.OFF || withData.size() < quorum.need())
+        .findFirst();
+  }
+
+  private void addForce(String survivor, ExplanationText text) {
+    if (quorum.voters().size() == 1) {
+      return;
+    }
+    List<String> gone =
+        missing.stream()
+            .filter(one -> !quorum.up().contains(one) && !one.equals(survivor))
+            .filter(one -> absence(one) != Absence.LOCKED)
+            .toList();
+    String condition =
+        gone.isEmpty()
+            ? "if no other member returns"
+            : "if %s %s gone for good".formatted(Prose.list(gone), gone.size() == 1 ? "is" : "are");
+    List<String> instead = repair.insteadOfForce(survivor);
+    if (instead.isEmpty()) {
+      repair.beforeForce().forEach(text::title);
+      addCommands(
+          "%s, force a new cluster on %s; it loses the writes that %2$s lacks:"
+              .formatted(condition, survivor),
+          repair.force(survivor),
+          text);
+    } else {
+      text.title("even %s, do not force a new cluster on %s:".formatted(condition, survivor));
+      instead.forEach(text::title);
     }
   }
 
@@ -226,7 +277,12 @@ final class QuorumExplanation {
               ? "but one more failure ends the quorum"
               : "and %d more may fail".formatted(spare);
       String growth = quorum.voters().size() < TOLERANT_VOTERS ? "add voters" : "nothing";
-      String remedy = revival().orElse(missing.isEmpty() ? growth : "replace the lost voters");
+      String whole =
+          rejoined.isEmpty()
+              ? growth
+              : "demote and remove the former node of %s by its id, which docker node ls shows"
+                  .formatted(Prose.list(rejoined));
+      String remedy = revival().orElse(missing.isEmpty() ? whole : "replace the lost voters");
       text.conclude(new Conclusion("writes commit, " + margin, rule(), remedy));
       addReplacement(text);
     }

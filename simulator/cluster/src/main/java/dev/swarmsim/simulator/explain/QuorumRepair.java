@@ -15,6 +15,21 @@ public interface QuorumRepair {
     return false;
   }
 
+  /** Returns whether a member waits for its unlock key. */
+  default boolean isLocked(String node) {
+    return false;
+  }
+
+  /** Returns whether a member is locked whenever it starts. */
+  default boolean startsLocked(String node) {
+    return false;
+  }
+
+  /** Returns what to rule out before a real cluster is forced, since its copy does not show it. */
+  default List<String> beforeForce() {
+    return List.of();
+  }
+
   /** Returns why a member cannot be forced, and what helps instead; empty if it can. */
   default List<String> insteadOfForce(String survivor) {
     return List.of();

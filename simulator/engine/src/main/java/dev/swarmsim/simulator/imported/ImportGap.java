@@ -57,6 +57,11 @@ public enum ImportGap {
     this.caveat = caveat;
   }
 
+  /** Returns whether an import lacks the swarm's settings, or has only those of an earlier one. */
+  public static boolean mayHideAutolock(SwarmCapture capture) {
+    return SWARM_SETTINGS.isIn(capture) || CURRENT_STATE.isIn(capture);
+  }
+
   /** Returns the note for a swarm file. */
   public String note() {
     return note;

@@ -82,7 +82,7 @@ steps:
   - title: Three managers again
     layers: [quorum, operator]
     say:
-      - say: One manager tolerates no failure, so we promote two workers.
+      - say: One manager tolerates no failure, so we promote two workers. On a real Docker older than 26.1.4, restart their daemons first.
         point: [w1, w2]
     ask: What is the quorum afterwards?
     options:

@@ -42,7 +42,7 @@ const REPAIR = {
     const listed = lost.filter(({status}) => status).map(({name}) => name);
     // A new leader lists each worker as unknown until it reports.
     const workers = machines.filter(({manager, state, status}) => !manager && state === "up" && status && status !== "down").slice(0, added).map(({name}) => name);
-    return workers.length ? [...listed.length ? [`docker node rm --force ${listed.join(" ")}`] : [], `docker node promote ${workers.join(" ")}  # on a real Docker 20.10, restart their daemons first`] : [];
+    return workers.length ? [...listed.length ? [`docker node rm --force ${listed.join(" ")}`] : [], `docker node promote ${workers.join(" ")}  # on a real Docker older than 26.1.4, restart their daemons first`] : [];
   },
 };
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The output of {@code explain quorum}. Its commands are typed as they are printed. */
 final class ExplainQuorumTest {
@@ -98,6 +99,45 @@ final class ExplainQuorumTest {
     followAdvice();
 
     assertTrue(type("docker info").contains("Swarm: locked"));
+  }
+
+  @Test
+  void lockedManagersAreToldToUnlock() throws ScenarioException {
+    form(SWARM);
+    type("docker swarm update --autolock; sleep 5; crash m2 m3");
+    assertSays("restart m2 m3, and run docker swarm unlock on m2, m3");
+
+    type("restart m2 m3");
+
+    assertSays("m2 is locked", "to change: run docker swarm unlock on m2, m3; with 1 more");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "systemctl restart docker",
+        "docker swarm init --force-new-cluster || true",
+        "crash m1"
+      })
+  void lastCopyBehindAnUnlockKeyIsNeverErased(String mishap) throws ScenarioException {
+    form(SWARM);
+    type("docker swarm update --autolock; sleep 5; replace m2 m3");
+    type(mishap);
+
+    assertSays("keep that data", "do not force a new cluster on m1", "decrypt its key file");
+    assertFalse(stage.explainer().of("quorum").stream().anyMatch(ExplanationText::isDetail));
+  }
+
+  @Test
+  void formerMemberOfAMachineThatJoinedAgainIsNamed() throws ScenarioException {
+    form(SWARM);
+    type("replace m3");
+    type("ssh m3 docker swarm join --token $(docker swarm join-token -q manager) m1");
+    assertSays("3 of 4", "m3 joined again", "remove the former node of m3");
+
+    type("crash m3");
+
+    assertSays("no quorum: 2 of 4", "to change: restart m3; with 1 more", "if m3 is gone");
   }
 
   @ParameterizedTest

@@ -29,6 +29,7 @@ import dev.swarmsim.simulator.explain.QuorumRepair;
 import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.host.RunningTasks;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
+import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
@@ -236,7 +237,11 @@ public final class SwarmCluster implements SimCluster {
 
   @Override
   public QuorumRepair repair() {
-    return new SwarmRepair(facts, infrastructure(), new Troubles(world));
+    boolean mayAutolock =
+        SwarmFile.of(setup.scenario())
+            .filter(file -> ImportGap.mayHideAutolock(file.capture()))
+            .isPresent();
+    return new SwarmRepair(facts, infrastructure(), new Troubles(world), mayAutolock);
   }
 
   @Override

@@ -59,7 +59,7 @@ public final class Troubles {
                 "the Raft log knows %s as %s, but it has %s; --force-new-cluster and --advertise-addr do not change that"
                     .formatted(
                         machine.hostname(), machine.ip().registered(), machine.ip().current()),
-                "use a machine with the address %s. While other managers have a quorum, demote and promote this one instead"
+                "use a machine with the address %s. While other managers have a quorum, demote this one, and let it leave and join again instead"
                     .formatted(machine.ip().registered())));
       }
     }
@@ -120,6 +120,11 @@ public final class Troubles {
         .map(SavedNode::group)
         .filter(world.groups()::isRestored)
         .isPresent();
+  }
+
+  /** Returns whether a daemon waits for the unlock key. Internal: not a supported API. */
+  public boolean isLocked(String node) {
+    return world.daemon(node).filter(daemon -> daemon.membership().isLocked()).isPresent();
   }
 
   /** Returns the managers that need the unlock key to start. Internal: not a supported API. */

@@ -70,11 +70,11 @@ final class QuorumRules {
             SwarmRule.AUTOLOCK,
             Severity.MEDIUM,
             AuditedSwarm.SUBJECT,
-            "Autolock is on, so Docker's repair for a lost quorum does not work. "
-                + DockerFlaws.AUTOLOCK,
+            "Autolock is on, so Docker's usual repair of a lost quorum fails, and takes the"
+                + " surviving manager out of service.",
             new Weakness.Visible("info"),
             List::of,
-            "Keep the unlock key outside the swarm, and practise the repair in"
+            "Keep the unlock key outside the swarm, and read the repairs in"
                 + " docs/guides/recover.md. Or turn it off with docker swarm update"
                 + " --autolock=false, which leaves the managers' keys unencrypted on their"
                 + " disks."));

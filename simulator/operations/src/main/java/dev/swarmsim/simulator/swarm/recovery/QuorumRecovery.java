@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Tries the ways to restore a lost quorum, each on its own copy of the swarm. */
 public final class QuorumRecovery {
@@ -72,16 +73,21 @@ public final class QuorumRecovery {
           Tone.BAD,
           "There is no leader despite "
               + count
-              + ". Check TCP port 2377 between them, autolock, clocks and disks; do not force a new"
-              + " cluster.",
+              + (autolock
+                  ? ". Run docker swarm unlock on each that docker info calls locked. Then check"
+                      + " TCP port 2377 between them,"
+                  : ". Check TCP port 2377 between them, autolock,")
+              + " clocks and disks; do not force a new cluster.",
           List.of(),
           data.build(),
           Optional.of(rehearsal.scenario()));
     }
-    Node base = survivor(state, up.isEmpty() ? state.managers() : up, survivor);
+    List<Node> returning = returning(state);
+    List<String> startable = returning.stream().map(state::name).toList();
+    Node base = survivor(state, up.isEmpty() ? returning : up, survivor);
     int runCount = runs.orElseGet(() -> Runs.usualCount(state, 2));
     Function<Rehearsal, RecoveryResult> restart =
-        run -> RecoveryRoutes.restart(new RecoveryAttempt(crash(run, lost)), down);
+        run -> RecoveryRoutes.restart(new RecoveryAttempt(crash(run, lost)), startable);
     List<Block.Paragraph> caveats =
         unknowns.has(ImportGap.OTHER_NODES)
             ? List.of(
@@ -130,17 +136,31 @@ public final class QuorumRecovery {
     return new Advice(
         TITLE,
         works ? Tone.WARNING : Tone.BAD,
-        (works ? verdict(state, down, base, ways) : "No way restores the quorum in the simulation.")
+        (works
+                ? verdict(state, startable, base, ways)
+                : "No way restores the quorum in the simulation.")
             + (mayBeLocked ? " " + warning(autolock) : ""),
         blocks,
         data.build(),
         Optional.of(ways.getLast().worst().run()));
   }
 
+  /**
+   * Returns the managers that are down, those first whose machine still has their data. The others
+   * are left out unless a quorum needs them.
+   */
+  private static List<Node> returning(SwarmState state) {
+    List<Node> down = state.managers().stream().filter(node -> !state.isUp(node)).toList();
+    List<Node> intact = down.stream().filter(state::hasMachine).toList();
+    return intact.size() >= -state.spareManagers()
+        ? intact
+        : Stream.concat(intact.stream(), down.stream()).distinct().toList();
+  }
+
   private static String warning(boolean isKnown) {
     return isKnown
         ? "Do not force a new cluster, because autolock is on."
-        : "The import does not show whether autolock is on. If it is, do not force a new cluster.";
+        : DockerFlaws.AUTOLOCK_UNKNOWN;
   }
 
   private static List<Block> withAutolock(boolean isKnown) {

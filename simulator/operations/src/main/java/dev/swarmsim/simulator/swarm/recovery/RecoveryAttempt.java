@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.rehearsal.Finding;
 import dev.swarmsim.simulator.rehearsal.StepWords;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.swarm.explain.DockerFlaws;
 import dev.swarmsim.simulator.swarm.harm.SwarmData;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.ImpactWatch;
@@ -89,12 +90,12 @@ final class RecoveryAttempt {
     }
   }
 
-  /** Adds a test for autolock, if the import does not show that it is off. */
+  /** Adds a test for autolock, which may also have been turned on since the import. */
   void ruleOutAutolock(String machine) {
-    if (Unknowns.of(rehearsal.scenario()).mayAutolock()) {
+    if (Unknowns.of(rehearsal.scenario()).isImported()) {
       commands.add(
           new Block.Command(
-              "sudo grep ENCRYPTED /var/lib/docker/swarm/certificates/swarm-node.key",
+              DockerFlaws.AUTOLOCK_TEST,
               "on " + machine + ": if this prints a line, autolock is on; then stop here"));
     }
   }

@@ -193,6 +193,11 @@ public final class SwarmState implements NodeInventory<Node> {
     return name(node.getId());
   }
 
+  /** Returns whether a machine still has the data of a node. */
+  public boolean hasMachine(Node node) {
+    return !name(node).equals(node.getId());
+  }
+
   /** Returns what to call a node in a docker command: its host name if unique, else its id. */
   public String reference(Node node) {
     String host = node.getDescription().getHostname();

@@ -57,7 +57,12 @@ public final class Unknowns {
 
   /** Returns whether a manager may be locked after a restart, although the swarm file says no. */
   public boolean mayAutolock() {
-    return has(ImportGap.SWARM_SETTINGS);
+    return file.map(SwarmFile::capture).filter(ImportGap::mayHideAutolock).isPresent();
+  }
+
+  /** Returns whether there is a real swarm, which may have changed since its import. */
+  public boolean isImported() {
+    return file.isPresent();
   }
 
   /** Returns what the imported tasks show of each node. */

@@ -7,8 +7,13 @@ import dev.swarmsim.simulator.world.Troubles;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The commands that repair the quorum of a swarm. */
-public record SwarmRepair(Facts facts, Infrastructure machines, Troubles troubles)
+/**
+ * The commands that repair the quorum of a swarm.
+ *
+ * @param mayAutolock whether the swarm is imported, and the real one may have autolock unseen
+ */
+public record SwarmRepair(
+    Facts facts, Infrastructure machines, Troubles troubles, boolean mayAutolock)
     implements QuorumRepair {
   private static final String FORCE = "docker swarm init --force-new-cluster";
   private static final String FORCE_UNLESS_LOCKED =
@@ -17,9 +22,28 @@ public record SwarmRepair(Facts facts, Infrastructure machines, Troubles trouble
           + "  # a backup with autolock cannot be forced; unlock it if it has only one manager";
 
   @Override
+  public boolean isLocked(String node) {
+    return troubles.isLocked(node);
+  }
+
+  @Override
+  public boolean startsLocked(String node) {
+    return troubles.managersWithAutolock().contains(node);
+  }
+
+  @Override
+  public List<String> beforeForce() {
+    return mayAutolock
+        ? List.of(
+            DockerFlaws.AUTOLOCK_UNKNOWN + " It is on if this prints a line on the real manager:",
+            DockerFlaws.AUTOLOCK_TEST)
+        : List.of();
+  }
+
+  @Override
   public List<String> insteadOfForce(String survivor) {
     var lines = new ArrayList<String>();
-    if (troubles.managersWithAutolock().contains(survivor)) {
+    if (startsLocked(survivor)) {
       lines.add(DockerFlaws.AUTOLOCK);
       lines.addAll(DockerFlaws.WAYS_WITH_AUTOLOCK);
     }
@@ -58,7 +82,8 @@ public record SwarmRepair(Facts facts, Infrastructure machines, Troubles trouble
             .toList();
     if (!workers.isEmpty()) {
       lines.add(
-          "docker node promote " + String.join(" ", workers) + "  # " + DockerFlaws.FIRST_ADDRESS);
+          "docker node promote %s  # %s"
+              .formatted(String.join(" ", workers), DockerFlaws.FIRST_ADDRESS_COMMENT));
     }
     if (workers.size() < added) {
       lines.add("docker swarm join-token manager  # prints the command for a new machine");
