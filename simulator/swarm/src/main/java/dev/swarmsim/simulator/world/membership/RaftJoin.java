@@ -71,6 +71,10 @@ final class RaftJoin {
       return;
     }
     joinsAtStart = false;
+    if (daemon.machine().ip().advertisesLostAddress()) {
+      fail(EngineErrors.unreachableMember().getMessage());
+      return;
+    }
     daemon.machine().ip().register();
     // A manager's certificate comes with the unlock key, which encrypts its key file.
     daemon

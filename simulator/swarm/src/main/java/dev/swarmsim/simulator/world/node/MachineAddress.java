@@ -57,6 +57,14 @@ public final class MachineAddress {
     return ip.equals(address) || current().equals(address) || earlier.equals(Optional.of(address));
   }
 
+  /**
+   * Returns whether the daemon still advertises an address that the machine has lost. Docker stores
+   * that of {@code swarm init}, and of a join with {@code --advertise-addr}.
+   */
+  public boolean advertisesLostAddress() {
+    return advertises && !has(announced);
+  }
+
   /** Accepts no value, the hostname, the only interface, or any specific IPv4 address. */
   public boolean canAdvertise(String address) {
     String host = host(address);

@@ -83,6 +83,20 @@ final class NodeAddressTest {
   }
 
   @Test
+  void founderWithNewAddressCannotBePromotedAgain() {
+    Swarm.holds(
+        "managers: 3",
+        """
+        steps:
+          - {at: 10s, shutdown: m1, for: 10s}
+          - {at: 15s, readdress: m1, ip: 10.9.0.8}
+          - {at: 91s, on: m2, docker: node demote m1}
+          - {at: 3m, on: m2, docker: node promote m1}
+          - {at: 5m, on: m1, docker: info, shows: ["Swarm: error", "using its advertised address"]}
+        """);
+  }
+
+  @Test
   void formerMemberStaysUnreachableWhenItsMachineJoinsFromANewAddress() {
     Swarm.holds(
         "managers: 3",
