@@ -19,7 +19,7 @@ from .model import FORMAT, Run, Sequence
 
 DESCRIPTION = """Runs the same joins, leaves, repairs and faults on a real swarm and on swarmsim, and compares.
 
-It starts five daemons for each sequence, which needs root and takes about ten minutes. A stored sequence needs neither.
+It starts five daemons for each sequence, which needs root and takes five to ten minutes. A stored sequence needs neither.
 scripts/difftest/README.md lists the operations.
 Exit codes: 0 no difference, or only listed ones and timing; 1 another difference; 2 no verdict.
 """
@@ -53,7 +53,10 @@ def read(file: Path) -> Sequence:
     try:
         sequence: Sequence = json.loads(file.read_text())
         if sequence["format"] == FORMAT:
-            return sequence
+            lengths = {len(part) for run in sequence["runs"] for part in (run["outcomes"], run["errors"])}
+            if sequence["docker"] and sequence["managers"] and sequence["operations"] and lengths == {len(sequence["operations"])}:
+                return sequence
+            raise Failure(f"{file} is incomplete: it needs operations, and a real run with an outcome for each; record it again")
     except (ValueError, KeyError, TypeError):
         pass
     raise Failure(f"{file} is no sequence of the family managers")

@@ -1,8 +1,11 @@
 """swarmsim repeats the stored runs of a real swarm, and the comparison notices when it does not."""
 import copy
+import json
+import tempfile
 import unittest
 from pathlib import Path
 
+from ...engine import Failure
 from .. import simulated, verdict
 from ..draw import Draw
 from ..main import read
@@ -59,6 +62,16 @@ class Rules(unittest.TestCase):
         self.assertFalse(verdict.stays_down(["restart n2"], real, ours))
         self.assertFalse(verdict.stays_down(["restart n1"], real | {"n2": "error"}, ours))
         self.assertFalse(verdict.stays_down(["restart n1"], ours | {"agents": "n2"}, ours))
+
+    def test_a_file_with_nothing_to_compare_is_refused(self) -> None:
+        whole = read(STORED / "moved-aside-and-back.json")
+        longer = [*whole["operations"], "wait"]
+        changes: list[dict[str, object]] = [{"runs": []}, {"operations": []}, {"operations": longer}, {"runs": [{}]}]
+        for change in changes:
+            with self.subTest(change), tempfile.TemporaryDirectory() as directory, self.assertRaises(Failure):
+                file = Path(directory, "case.json")
+                file.write_text(json.dumps({**whole, **change}))
+                read(file)
 
     def test_a_seed_draws_the_same_operations_and_starts_only_what_is_down(self) -> None:
         seen = dict.fromkeys(MACHINES, "active manager, writes")
