@@ -19,6 +19,9 @@ import java.util.concurrent.TimeUnit;
 public final class JoinProxy {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** How long Linux looks for an address that no machine has. The caller's agent runs meanwhile. */
+  private static final long NO_ROUTE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   private final MembershipContext daemon;
 
   public JoinProxy(MembershipContext daemon) {
@@ -75,6 +78,8 @@ public final class JoinProxy {
       Leadership leadership,
       SwarmMessage.RaftJoinRequest request,
       CompletableFuture<SwarmMessage> result) {
+    Machine member = daemon.world().machines().at(request.getAddress());
+    Runnable refuse = () -> result.completeExceptionally(EngineErrors.unreachableMember());
     if (daemon
         .manager()
         .orElseThrow()
@@ -82,8 +87,10 @@ public final class JoinProxy {
         .get(ObjectKind.NODE, request.getNodeId())
         .isEmpty()) {
       result.completeExceptionally(EngineErrors.removedFromSwarm(request.getNodeId()));
-    } else if (!canCall(daemon.world().machines().at(request.getAddress()))) {
-      result.completeExceptionally(EngineErrors.unreachableMember());
+    } else if (member.ip().advertisesLostAddress()) {
+      daemon.process().after(NO_ROUTE_NANOS, refuse);
+    } else if (!canCall(member)) {
+      refuse.run();
     } else {
       leadership.raftJoin(request, result::complete);
     }

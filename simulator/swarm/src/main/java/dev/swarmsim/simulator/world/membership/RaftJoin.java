@@ -71,11 +71,9 @@ final class RaftJoin {
       return;
     }
     joinsAtStart = false;
-    if (daemon.machine().ip().advertisesLostAddress()) {
-      fail(EngineErrors.unreachableMember().getMessage());
-      return;
+    if (!daemon.machine().ip().advertisesLostAddress()) {
+      daemon.machine().ip().register();
     }
-    daemon.machine().ip().register();
     // A manager's certificate comes with the unlock key, which encrypts its key file.
     daemon
         .world()
