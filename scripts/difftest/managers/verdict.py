@@ -74,8 +74,6 @@ def first_difference(swarm: Simulated, sequence: Sequence) -> Finding:
     runs = sequence["runs"]
     for number, operation in enumerate(sequence["operations"]):
         real = runs[0]["outcomes"][number]
-        if any(run["outcomes"][number] != real for run in runs):
-            return Finding(TIMING, number, "\n    two runs of Docker differ here")
         try:
             ours = swarm.play(operation)
             # The real swarm may have rested longer, since its commands take time.
@@ -83,6 +81,10 @@ def first_difference(swarm: Simulated, sequence: Sequence) -> Finding:
                 ours = {"result": ours["result"]} | swarm.rest(REST)
         except Refused as error:
             return Finding(DIFFERENT, number, f"\n    swarmsim fails: {error}")
+        # Timing excuses only the facts in which the real runs differ.
+        certain = {key: text for key, text in real.items() if all(run["outcomes"][number].get(key) == text for run in runs)}
+        if any(run["outcomes"][number] != real for run in runs) and certain.items() <= ours.items():
+            return Finding(TIMING, number, "\n    two runs of Docker differ here")
         if ours != real:
             reason = listed(sequence, number, ours)
             return Finding(LISTED, number, f"\n    {reason}") if reason else Finding(DIFFERENT, number, describe(real, ours))

@@ -47,6 +47,9 @@ class StoredSequences(unittest.TestCase):
         sequence["runs"].append(copy.deepcopy(sequence["runs"][0]))
         sequence["runs"][-1]["outcomes"][0]["n5"] = "pending"
         self.assertEqual(verdict.TIMING, verdict.findings(self.port, sequence, 1)[0].verdict)
+        for run in sequence["runs"]:
+            run["outcomes"][0]["n4"] = "error"
+        self.assertEqual(verdict.DIFFERENT, verdict.findings(self.port, sequence, 1)[0].verdict, "what both show must agree")
 
 
 class Rules(unittest.TestCase):
