@@ -54,7 +54,9 @@ def read(file: Path) -> Sequence:
         sequence: Sequence = json.loads(file.read_text())
         if sequence["format"] == FORMAT:
             lengths = {len(part) for run in sequence["runs"] for part in (run["outcomes"], run["errors"])}
-            if sequence["docker"] and sequence["managers"] and sequence["operations"] and lengths == {len(sequence["operations"])}:
+            results = all("result" in outcome for run in sequence["runs"] for outcome in run["outcomes"])
+            count = len(sequence["operations"])
+            if sequence["docker"] and sequence["managers"] and count and results and lengths == {count}:
                 return sequence
             raise Failure(f"{file} is incomplete: it needs operations, and a real run with an outcome for each; record it again")
     except (ValueError, KeyError, TypeError):

@@ -267,6 +267,24 @@ class ImportedSwarmTest {
   }
 
   @Test
+  void recoverUnlocksAManagerThatIsUpButLocked() throws Exception {
+    Path file =
+        Files.writeString(
+            home.resolve("a.yaml"),
+            """
+            scenario: 1
+            name: one-is-locked
+            cluster: {managers: 5}
+            steps:
+              - {at: 10s, on: m1, docker: swarm update --autolock}
+              - {at: 30s, crash: [m1, m2, m4, m5]}
+              - {at: 40s, restart: m5}
+            """);
+
+    assertContains("on m5: needs the unlock key", type(7, "recover", file, "--runs", "1"));
+  }
+
+  @Test
   void recoverRejoinsOtherSurvivors() throws Exception {
     WorldStage real = open(scenario("cluster: {managers: {count: 5, zones: [a, b]}, workers: 1}"));
     Path file =

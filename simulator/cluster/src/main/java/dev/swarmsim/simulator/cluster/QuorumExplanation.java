@@ -27,6 +27,9 @@ final class QuorumExplanation {
     STOPPED("has power, but its member does not run", "restart"),
     PAUSED("is paused", "resume"),
     LOCKED("is locked", "run docker swarm unlock on"),
+    DETACHED(
+        "claims to be in no swarm, but has its data, which an init or join there would erase",
+        "run systemctl restart docker on"),
     CUT_OFF("runs, but is cut off", "heal"),
     EMPTY("has no data of this cluster, so a restart does not help", "");
 
@@ -49,6 +52,7 @@ final class QuorumExplanation {
   private final List<String> machines;
 
   private final List<String> missing;
+  private final List<String> moved;
 
   /** The machines that joined again, whose former members still vote. */
   private final List<String> rejoined;
@@ -61,6 +65,8 @@ final class QuorumExplanation {
     this.quorum = quorum;
     this.machines = quorum.voters().stream().distinct().toList();
     this.missing = machines.stream().filter(one -> !quorum.reach().contains(one)).toList();
+    this.moved =
+        machines.size() == 1 ? List.of() : quorum.up().stream().filter(repair::hasMoved).toList();
     this.rejoined =
         machines.stream().filter(one -> Collections.frequency(quorum.voters(), one) > 1).toList();
   }
@@ -73,7 +79,10 @@ final class QuorumExplanation {
     }
     text.title((quorum.isReached() ? "quorum: " : "no quorum: ") + count());
     machines.forEach(voter -> text.now(voter + " " + state(voter)));
-    rejoined.forEach(one -> text.now(one + " joined again, and what it was before still counts"));
+    rejoined.forEach(
+        one ->
+            text.now(
+                one + " has joined again, and its dead former member still counts as one more"));
     if (quorum.isReached()) {
       explainReached(text);
     } else {
@@ -110,7 +119,9 @@ final class QuorumExplanation {
   }
 
   private String state(String voter) {
-    if (!missing.contains(voter)) {
+    if (moved.contains(voter)) {
+      return "runs, but its peers call its old address";
+    } else if (!missing.contains(voter) || (quorum.up().contains(voter) && hasOnlyMovedInReach())) {
       return voter.equals(quorum.leaderName())
           ? "is the leader"
           : quorum.stale().contains(voter) ? "is up, and still acts as leader" : "is up";
@@ -119,6 +130,11 @@ final class QuorumExplanation {
     Optional<FactReason> cause =
         absence == Absence.STOPPED ? cluster.diagnosis().ofNode(voter) : Optional.empty();
     return absence.state + cause.map(reason -> ": " + reason.clause(words)).orElse("");
+  }
+
+  /** If no two voters are connected, the one that counts as reachable may be the one at fault. */
+  private boolean hasOnlyMovedInReach() {
+    return !moved.isEmpty() && moved.containsAll(quorum.reach());
   }
 
   private Absence absence(String voter) {
@@ -136,6 +152,8 @@ final class QuorumExplanation {
     }
     if (machine.processes().stream().anyMatch(SimProcess::paused)) {
       return Absence.PAUSED;
+    } else if (repair.isDetached(voter)) {
+      return Absence.DETACHED;
     }
     return repair.isLocked(voter) ? Absence.LOCKED : Absence.STOPPED;
   }
@@ -143,7 +161,7 @@ final class QuorumExplanation {
   /** Returns the faults that bring the missing voters back; empty if none can return. */
   private Optional<String> revival() {
     var faults = new ArrayList<String>();
-    for (String fault : List.of("restart", "resume")) {
+    for (String fault : List.of("restart", "resume", Absence.DETACHED.fault)) {
       List<String> nodes =
           missing.stream().filter(one -> absence(one).fault.equals(fault)).toList();
       if (!nodes.isEmpty()) {
@@ -154,7 +172,11 @@ final class QuorumExplanation {
     if (!locked.isEmpty()) {
       faults.add(Absence.LOCKED.fault + " " + Prose.list(locked));
     }
-    if (quorum.up().size() > quorum.reach().size()) {
+    if (!moved.isEmpty()) {
+      faults.add("give %s the old address back (see explain nodes)".formatted(Prose.list(moved)));
+    }
+    if (!hasOnlyMovedInReach()
+        && missing.stream().anyMatch(one -> quorum.up().contains(one) && !moved.contains(one))) {
       faults.add("heal the network");
     }
     return faults.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", faults));
@@ -162,7 +184,7 @@ final class QuorumExplanation {
 
   private boolean needsUnlock(String voter) {
     return switch (absence(voter)) {
-      case LOCKED -> true;
+      case LOCKED, DETACHED -> true;
       case OFF, STOPPED -> repair.startsLocked(voter);
       case PAUSED -> repair.isLocked(voter);
       case CUT_OFF, EMPTY -> false;

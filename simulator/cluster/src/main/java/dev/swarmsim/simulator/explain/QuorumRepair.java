@@ -20,6 +20,16 @@ public interface QuorumRepair {
     return false;
   }
 
+  /** Returns whether a forced start has failed, so that its daemon must restart to be unlocked. */
+  default boolean isDetached(String node) {
+    return false;
+  }
+
+  /** Returns whether a member has lost the address at which its peers call it. */
+  default boolean hasMoved(String node) {
+    return false;
+  }
+
   /** Returns whether a member is locked whenever it starts. */
   default boolean startsLocked(String node) {
     return false;

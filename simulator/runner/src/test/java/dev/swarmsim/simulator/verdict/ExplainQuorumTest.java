@@ -129,11 +129,30 @@ final class ExplainQuorumTest {
   }
 
   @Test
+  void managerWhoseForceHasFailedRestartsBeforeItIsUnlocked() throws ScenarioException {
+    form(SWARM);
+    type("docker swarm update --autolock; sleep 5; crash m2 m3");
+    type("docker swarm init --force-new-cluster || true");
+
+    assertSays("would erase", "systemctl restart docker on m1, and run docker swarm unlock on m1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"m1, m3", "m3, m1"})
+  void changedAddressIsNoPartition(String moved, String healthy) throws ScenarioException {
+    form(SWARM);
+    type("readdress %s --ip 10.9.0.8; crash m2".formatted(moved));
+
+    assertSays(moved + " runs, but its peers call its old address", healthy + " is up");
+    assertFalse(explain("quorum").contains("heal the network"), explain("quorum"));
+  }
+
+  @Test
   void formerMemberOfAMachineThatJoinedAgainIsNamed() throws ScenarioException {
     form(SWARM);
     type("replace m3");
     type("ssh m3 docker swarm join --token $(docker swarm join-token -q manager) m1");
-    assertSays("3 of 4", "m3 joined again", "remove the former node of m3");
+    assertSays("3 of 4", "m3 has joined again", "remove the former node of m3");
 
     type("crash m3");
 

@@ -54,13 +54,20 @@ public final class Troubles {
       if (machine.hasMoved()) {
         found.add(
             new Trouble(
-                "workers stay Down, join commands name the old address, and a manager that joins %s costs the quorum"
+                "no node reaches %s. If it is the only manager, workers stay Down, join commands name the old address, and a manager that joins costs the quorum"
                     .formatted(machine.hostname()),
                 "the Raft log knows %s as %s, but it has %s; --force-new-cluster and --advertise-addr do not change that"
                     .formatted(
                         machine.hostname(), machine.ip().registered(), machine.ip().current()),
-                "use a machine with the address %s. While other managers have a quorum, demote this one, and let it leave and join again instead"
+                "use a machine with the address %s. While other managers have a quorum, you can instead demote this one, let it leave, remove its node, and join it again"
                     .formatted(machine.ip().registered())));
+      } else if (machine.isManager() && machine.ip().advertisesLostAddress()) {
+        found.add(
+            new Trouble(
+                machine.hostname() + " cannot join the Raft group",
+                "its daemon still advertises the address that it had before "
+                    + machine.ip().current(),
+                "let it leave with --force, demote and remove its node, and join it again"));
       }
     }
     return found;
@@ -125,6 +132,16 @@ public final class Troubles {
   /** Returns whether a daemon waits for the unlock key. Internal: not a supported API. */
   public boolean isLocked(String node) {
     return world.daemon(node).filter(daemon -> daemon.membership().isLocked()).isPresent();
+  }
+
+  /** Returns whether a forced cluster has failed on a node. Internal: not a supported API. */
+  public boolean isDetached(String node) {
+    return world.daemon(node).filter(daemon -> daemon.membership().isDetached()).isPresent();
+  }
+
+  /** Returns whether a Raft member has lost its address. Internal: not a supported API. */
+  public boolean hasMoved(String node) {
+    return world.names().contains(node) && world.machine(node).hasMoved();
   }
 
   /** Returns the managers that need the unlock key to start. Internal: not a supported API. */

@@ -72,6 +72,11 @@ final class RecoveryAttempt {
   void start(String machine) {
     rehearsal.inject(new NodeFault.Restart(new Target.Node(machine)));
     rehearsal.pass(SECOND_NANOS);
+    unlock(machine);
+  }
+
+  /** Unlocks a manager, if the swarm has autolock or may have it. */
+  void unlock(String machine) {
     String key = before.store().cluster().orElseThrow().getUnlockKey();
     if (!key.isEmpty()) {
       commands.add(

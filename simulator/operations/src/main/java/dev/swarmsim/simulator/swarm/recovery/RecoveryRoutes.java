@@ -21,7 +21,7 @@ import java.util.TreeMap;
 final class RecoveryRoutes {
   private RecoveryRoutes() {}
 
-  /** Starts as few of the stopped managers as a quorum needs. */
+  /** Starts as few of the stopped managers as a quorum needs, and unlocks those that wait. */
   static RecoveryResult restart(RecoveryAttempt attempt, List<String> down) {
     int needed = -attempt.before().spareManagers();
     List<String> started = down.subList(0, needed);
@@ -33,6 +33,8 @@ final class RecoveryRoutes {
                     ? " (any %s of %s will do)".formatted(needed, Prose.list(down))
                     : ""));
     started.forEach(attempt::start);
+    SwarmState before = attempt.before();
+    before.managers().stream().filter(before::isLocked).map(before::name).forEach(attempt::unlock);
     attempt.settle();
     return attempt.finish();
   }

@@ -23,6 +23,7 @@ import dev.swarmsim.simulator.scenario.ClusterWords;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.world.Troubles;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,6 +47,7 @@ public final class SwarmState implements NodeInventory<Node> {
   private final SortedMap<String, Node> nodes = new TreeMap<>(NaturalOrder.INSTANCE);
   private final Map<String, String> names = new HashMap<>();
   private final Set<String> up = new HashSet<>();
+  private final Set<String> locked = new HashSet<>();
   private final Map<String, List<Task>> running = new HashMap<>();
   private final Map<String, String> healthAssumptions = new HashMap<>();
   private final Map<String, String> jobAssumptions = new HashMap<>();
@@ -81,6 +83,9 @@ public final class SwarmState implements NodeInventory<Node> {
       nodes.put(name, node);
       if (probe.isUp(node.getId())) {
         up.add(node.getId());
+        if (isManager(node) && new Troubles(probe.world()).isLocked(name)) {
+          locked.add(node.getId());
+        }
       }
     }
     for (Service service : store.all(ObjectKind.SERVICE)) {
@@ -191,6 +196,11 @@ public final class SwarmState implements NodeInventory<Node> {
   @Override
   public String name(Node node) {
     return name(node.getId());
+  }
+
+  /** Returns whether a node is up, but waits for the unlock key. */
+  public boolean isLocked(Node node) {
+    return locked.contains(node.getId());
   }
 
   /** Returns whether a machine still has the data of a node. */

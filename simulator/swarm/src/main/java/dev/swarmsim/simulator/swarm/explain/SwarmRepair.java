@@ -27,6 +27,16 @@ public record SwarmRepair(
   }
 
   @Override
+  public boolean isDetached(String node) {
+    return troubles.isDetached(node);
+  }
+
+  @Override
+  public boolean hasMoved(String node) {
+    return troubles.hasMoved(node);
+  }
+
+  @Override
   public boolean startsLocked(String node) {
     return troubles.managersWithAutolock().contains(node);
   }
