@@ -95,6 +95,22 @@ class FalseAlarmTest {
                 "boolean obstructed = false;",
                 "boolean obstructed = false; List<String> live = links.liveMembers();")),
         fix(
+            "forced-manager-returns",
+            "only 2 of 4 voters",
+            new SourceBug(
+                "simulator/swarm",
+                "dev.swarmsim.simulator.world.node.RaftGroups",
+                "ages.size() > 1",
+                "false")),
+        fix(
+            "late-append-after-a-restore",
+            "1 of 3 voters hold",
+            new SourceBug(
+                "simulator/swarm",
+                "dev.swarmsim.simulator.world.daemon.Daemon",
+                "isOrphan || ",
+                "")),
+        fix(
             "forced-learner",
             "no write has succeeded",
             new SourceBug(

@@ -72,6 +72,7 @@ final class WorldEvents implements DaemonListener, InfrastructureListener {
   @Override
   public void memberStarted(MemberStart start) {
     RaftTrace.started(trace, start.timeNanos(), start.node(), start.durable());
+    log.forget(start.node());
     checks.started(start);
     observer.started(start);
   }

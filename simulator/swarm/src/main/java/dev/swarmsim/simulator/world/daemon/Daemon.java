@@ -263,7 +263,7 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
     if (machine.hasMoved() && elsewhere(from) && !arrivesAfterMove(from, message)) {
       return;
     }
-    if (world.groups().anyRestored() && isSeparated(from)) {
+    if (world.groups().anyRestored() && isSeparated(from, message)) {
       return;
     }
     switch (message) {
@@ -294,11 +294,12 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
    * Returns whether a restore separates this node from a sender; see {@link
    * RaftGroups#areSeparated}.
    */
-  private boolean isSeparated(String from) {
+  private boolean isSeparated(String from, NodeMessage message) {
     String own = machine.saved().map(SavedNode::group).orElse("");
-    return world
-        .groups()
-        .areSeparated(own, world.machines().at(from).saved().map(SavedNode::group).orElse(""));
+    String other = world.machines().at(from).saved().map(SavedNode::group).orElse("");
+    // A member that has ended since it sent this may have been on either side.
+    boolean isOrphan = other.isEmpty() && message instanceof NodeMessage.Raft;
+    return isOrphan || world.groups().areSeparated(own, other);
   }
 
   private boolean hasJoinedAtNewAddress(String peer) {

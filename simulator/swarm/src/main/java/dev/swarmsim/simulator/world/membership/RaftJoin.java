@@ -199,8 +199,8 @@ final class RaftJoin {
     var manager = new Manager(daemon, opened);
     daemon.setManager(Optional.of(manager));
     manager.start();
-    if (daemon.world().groups().age(opened.group()) > 0) {
-      // The checks of an earlier group may still count this node among its members.
+    if (daemon.world().groups().areSeveral()) {
+      // The checks may still count this node among the members of another group.
       daemon.world().changed();
     }
   }

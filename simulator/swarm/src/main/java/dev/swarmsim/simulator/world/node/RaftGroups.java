@@ -111,6 +111,11 @@ public final class RaftGroups {
     return ages.getOrDefault(group, -1);
   }
 
+  /** Returns whether more than one group has ever begun. */
+  public boolean areSeveral() {
+    return ages.size() > 1;
+  }
+
   public String of(MemberId member) {
     return members.getOrDefault(member.value(), "");
   }
