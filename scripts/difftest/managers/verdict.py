@@ -12,7 +12,7 @@ from .simulated import Refused, Simulated
 # From the best to the worst.
 EQUAL, TIMING, LISTED, DIFFERENT = VERDICTS = ["equal", "timing", "listed", "different"]
 FIRST_ADDRESS = "a node of Docker 20.10 joins the Raft group only through the address in its `swarm join`"
-MOVED_AGENT = "its agent is faster than its manager at the daemon's start, and connects to another"
+MOVED_AGENT = "A manager's agent always connects to its own manager. In Docker, it is faster than that manager"
 STAYS_DOWN = "Docker 20.10 sometimes lists a restarted manager as down although it works"
 FIXED_VERSION = 23
 RESTARTS = ("start", "restart", "wipe", "backup", "restore", "move-state", "readdress")

@@ -3,6 +3,7 @@ package dev.swarmsim.cli.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.swarmsim.server.session.Branches;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,7 @@ class RepairPageTest {
   void suggestionsDoNotForceASwarmWithAutolock() throws Exception {
     try (var page = new ServedPage("managers: 3, workers: 2", SEED, Learner.DESKTOP)) {
       page.post("/step", "{on: m1, docker: swarm update --autolock}");
-      page.post("/skip?for=5s", "");
+      page.pass(Branches.MAIN, 5);
       loseQuorum(page);
 
       page.browser.awaitText(INVITATION, "With autolock, a forced new cluster fails");
