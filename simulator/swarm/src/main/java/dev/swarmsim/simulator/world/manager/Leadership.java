@@ -98,7 +98,10 @@ public final class Leadership {
     this.term = manager.raft().term();
     this.timer = new DeadlineTimer(daemon.process(), this::wake);
     // The name seeds the stream, so changing it would change every run.
-    var stream = daemon.machine().random(daemon.world().streams(), "office", Long.toString(term));
+    // Each restore of one backup repeats its terms, but must not repeat the ids that were drawn.
+    boolean isRestored = daemon.world().groups().isRestored(manager.group());
+    String name = term + (isRestored ? " of " + manager.group() : "");
+    var stream = daemon.machine().random(daemon.world().streams(), "office", name);
     var loops = new ArrayList<LoopFactory>();
     loops.add(
         (transactor, random) -> {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Implements {@code docker swarm init}, with and without {@code --force-new-cluster}. */
 public final class SwarmBootstrap {
@@ -149,7 +150,8 @@ public final class SwarmBootstrap {
         saved
             .withMember(saved.raftId(), daemon.world().groups().succeed(old.id(), saved.group()))
             .withManagers(List.of(peer(saved.nodeId())))
-            .withRemoved(old.otherMembers());
+            .withRemoved(
+                Stream.concat(saved.removed().stream(), old.otherMembers().stream()).toList());
     daemon.machine().saved(Optional.of(alone));
     membership.startWithAnyCertificate(alone);
   }

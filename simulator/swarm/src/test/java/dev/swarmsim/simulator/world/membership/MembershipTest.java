@@ -131,6 +131,36 @@ class MembershipTest {
     Swarm.holds("managers: 3", forceAfter("crash", "lacks: last"));
   }
 
+  @Test
+  void secondForceStillShutsOutTheManagersThatTheFirstRemoved() {
+    Swarm.holds(
+        "managers: 3",
+        """
+        settings: {snapshot-every: 2, entries-kept: 1} # so that the log no longer names them
+        steps:
+          - {at: 10s, stop: [m2, m3], for: 20s}
+          - {at: 15s, on: m1, docker: swarm init --force-new-cluster}
+          - {at: 20s, on: m1, docker: swarm init --force-new-cluster}
+          - {at: 25s, on: m1, docker: node update --label-add kept=1 m1}
+          - {at: 4m, on: m2, docker: node inspect m1, shows: kept}
+        """);
+  }
+
+  @Test
+  void secondRestoreOfOneBackupDrawsOtherIds() {
+    Swarm.holds(
+        "managers: 1",
+        """
+        steps:
+          - {at: 10s, backup: m1}
+          - {at: 20s, restore: m1}
+          - {at: 30s, on: m1, docker: service create -d --name first nginx, as: ID}
+          - {at: 40s, restore: m1}
+          - {at: 50s, on: m1, docker: service create -d --name second nginx}
+          - {at: 51s, on: m1, docker: service inspect $ID, exit: 1}
+        """);
+  }
+
   private static String forceAfter(String fault, String expectation) {
     return """
     steps:
