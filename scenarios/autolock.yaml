@@ -23,7 +23,8 @@ steps:
   - {at: 3m, on: m3, docker: service ls, shows: web}
 expect:
   always:
-    - {that: "running(web) == 4", from: cut}
+    # Once a leader is elected, it replaces the tasks of a worker that reconnects too late.
+    - {that: "running(web) == 4", from: cut, to: unlocked}
   at:
     - {time: 130s, that: "leader == none"}
   eventually:

@@ -23,7 +23,8 @@ exercise:
     - "On m2 and on m3, run `echo KEY | docker swarm unlock`, with the key from `notes.txt`."
   cause: >-
     The swarm has autolock, so its managers keep their Raft logs encrypted. After a restart, each of them waits for
-    the unlock key, and does not vote. Nothing was lost, so a forced new cluster would have been too much.
+    the unlock key, and does not vote. Nothing was lost. A forced new cluster fails with autolock, and would have
+    taken m1 out of service too.
   solution:
     - {on: m1, shell: "key=$(grep -o 'SWMKEY.*' notes.txt)"}
     - {on: m1, shell: "for m in m2 m3; do echo $key | ssh $m docker swarm unlock; done"}

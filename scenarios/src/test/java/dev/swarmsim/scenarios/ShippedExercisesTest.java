@@ -127,6 +127,13 @@ class ShippedExercisesTest {
         arguments(
             "repair-after-the-power-cut",
             "m1 docker swarm init --force-new-cluster\nm1 sleep 30; docker node promote w1 w2",
+            "accepts changes"),
+        arguments(
+            "repair-after-the-power-cut",
+            """
+            m1 grep -o 'SWMKEY.*' notes.txt | ssh m2 docker swarm unlock
+            m1 sleep 30; docker node demote m3; sleep 10; docker node promote w1
+            """,
             "No manager is removed"),
         arguments(
             "repair-after-the-power-cut",
