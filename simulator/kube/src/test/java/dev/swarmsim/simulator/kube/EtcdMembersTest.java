@@ -239,4 +239,20 @@ steps:
 """
             .formatted(url, AddedMembers.id(url, 7 * Times.SECOND)));
   }
+
+  @Test
+  void repeatedListFlagsAddUp() throws ScenarioException {
+    passes(
+        THREE,
+"""
+steps:
+  - {at: 10s, crash: cp3}
+  - {at: 20s, on: cp1, etcdctl: "--endpoints https://cp3:2379 endpoint health --endpoints=https://cp1:2379", refused: unhealthy cluster}
+  - {at: 30s, on: cp1, etcdctl: "endpoint health --endpoints https://cp2:2379 --endpoints https://cp1:2379", shows: "cp2:2379 is healthy"}
+  - {at: 31s, on: cp1, etcdctl: "member list -w yaml -w simple", shows: cp2}
+  - {at: 32s, on: cp1, etcdctl: "member list --endpoints= --endpoints https://cp2:2379", shows: cp2}
+  - {at: 33s, on: cp2, kubeadm: "reset -f --skip-phases preflight --skip-phases remove-etcd-member", refused: can skip only}
+  - {at: 34s, on: w1, kubeadm: "reset -f --skip-phases remove-etcd-member --skip-phases remove-etcd-member"}
+""");
+  }
 }

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.machine.CommandConsole;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * {@code kubeadm reset}. It wipes the machine's part of the cluster even if it cannot remove its
@@ -21,7 +22,7 @@ final class KubeadmReset {
   static CompletableFuture<?> run(ToolRun run) {
     run.line().requireNoOperand();
     String skipped = run.line().text("skip-phases", "");
-    if (!skipped.isEmpty() && !skipped.equals(REMOVAL)) {
+    if (!skipped.isEmpty() && !Stream.of(skipped.split(",", -1)).allMatch(REMOVAL::equals)) {
       throw new ToolException(
           "swarmsim can skip only the phase %s, not \"%s\"".formatted(REMOVAL, skipped));
     } else if (!run.line().isOn("force") && !isConfirmed(run)) {

@@ -104,7 +104,7 @@ public record ToolClient(String name, KubeSoftware cluster)
             prefix()
                 + "conflicting environment variable \"%s\" is shadowed by corresponding command-line flag (either unset environment variable or disable flag)"
                     .formatted(variable.getKey()));
-      } else if (line.command().accepts(flag) || line.command().accepts(flag + "=")) {
+      } else if (line.command().hasSwitch(flag) || line.command().takesValue(flag)) {
         text += " " + DockerCommandLine.quote("--" + flag + "=" + variable.getValue());
       } else if (!flag.matches("endpoints|cacert|cert|key")) {
         notes.add("the variable " + variable.getKey() + " has no effect here");

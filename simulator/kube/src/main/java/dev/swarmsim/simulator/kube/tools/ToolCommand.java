@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
  * One row of the table of commands. A new command is one method and one row.
  *
  * @param name its words, beginning with the program
- * @param flags their names without dashes; one that takes a value ends with {@code =}
+ * @param flags their names without dashes; one that takes a value ends with {@code =}, and a list,
+ *     whose repetitions add up, with {@code =,}
  * @param unused the flags that are accepted with a note, in the same form
  */
 record ToolCommand(
@@ -19,7 +20,7 @@ record ToolCommand(
     List<String> unused,
     Function<ToolRun, CompletableFuture<?>> action) {
 
-  private static final String CLIENT = "endpoints= command-timeout= ";
+  private static final String CLIENT = "endpoints=, command-timeout= ";
   private static final String TLS =
       "cacert= cert= key= insecure-skip-tls-verify insecure-transport dial-timeout=";
   private static final String RESTORE =
@@ -63,7 +64,7 @@ record ToolCommand(
                   + " discovery-token-unsafe-skip-ca-verification discovery-file= certificate-key="
                   + " cri-socket= v=",
               KubeadmJoin::run),
-          of("kubeadm reset", "force skip-phases=", "cri-socket= v=", KubeadmReset::run),
+          of("kubeadm reset", "force skip-phases=,", "cri-socket= v=", KubeadmReset::run),
           of(
               "kubeadm token create",
               "print-join-command certificate-key= ttl=",
@@ -93,7 +94,7 @@ record ToolCommand(
           for (ToolCommand command : commands) {
             run.print(
                 command.flags.stream()
-                    .map(flag -> " --" + flag)
+                    .map(flag -> " --" + flag.replace(",", ""))
                     .collect(Collectors.joining("", "  " + command.name, "")));
           }
           return ToolRun.done();
@@ -127,8 +128,21 @@ record ToolCommand(
     return words(name);
   }
 
-  /** Returns whether it accepts a flag, written as in {@link #flags}. */
-  boolean accepts(String flag) {
-    return flags.contains(flag) || unused.contains(flag);
+  /** Returns whether it has a flag of this name that takes no value. */
+  boolean hasSwitch(String flag) {
+    return has(flag);
+  }
+
+  /** Returns whether it has a flag of this name that takes a value, which may be a list. */
+  boolean takesValue(String flag) {
+    return has(flag + "=") || takesList(flag);
+  }
+
+  boolean takesList(String flag) {
+    return has(flag + "=,");
+  }
+
+  private boolean has(String entry) {
+    return flags.contains(entry) || unused.contains(entry);
   }
 }

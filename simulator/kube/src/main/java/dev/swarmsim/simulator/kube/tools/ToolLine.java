@@ -13,7 +13,8 @@ import java.util.TreeMap;
 /**
  * A parsed command line. Flags may stand anywhere, as with Go's cobra.
  *
- * @param flags the last value of each; {@code true} or {@code false} for a switch
+ * @param flags the last value of each, or all of a list, joined by commas; {@code true} or {@code
+ *     false} for a switch
  */
 record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, String> flags) {
   private static final Map<String, String> SHORT = Map.of("w", "write-out", "f", "force", "v", "v");
@@ -43,7 +44,7 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
     }
     ToolCommand command = find(commands, words);
     for (String flag : flags.keySet()) {
-      if (!command.accepts(flag) && !command.accepts(flag + "=")) {
+      if (!command.hasSwitch(flag) && !command.takesValue(flag)) {
         throw unknownFlag(flag, List.of(command));
       }
     }
@@ -77,16 +78,26 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
     }
     String[] pair = written.split("=", 2);
     String name = pair[0];
-    if (commands.stream().anyMatch(command -> command.accepts(name + "="))) {
+    if (commands.stream().anyMatch(command -> command.takesValue(name))) {
       if (pair.length == 1 && rest.isEmpty()) {
         throw new ToolException("flag needs an argument: --" + name);
       }
-      flags.put(name, pair.length == 2 ? pair[1] : rest.remove());
-    } else if (commands.stream().anyMatch(command -> command.accepts(name))) {
+      String value = pair.length == 2 ? pair[1] : rest.remove();
+      if (commands.stream().anyMatch(command -> command.takesList(name))) {
+        flags.merge(name, value, ToolLine::appended);
+      } else {
+        flags.put(name, value);
+      }
+    } else if (commands.stream().anyMatch(command -> command.hasSwitch(name))) {
       flags.put(name, Boolean.toString(pair.length == 1 || truth(name, pair[1])));
     } else {
       throw unknownFlag(name, commands);
     }
+  }
+
+  /** As in pflag's {@code StringSlice}, an empty value has no element. */
+  private static String appended(String list, String more) {
+    return list.isEmpty() || more.isEmpty() ? list + more : list + "," + more;
   }
 
   private static boolean truth(String flag, String value) {
@@ -101,7 +112,7 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
     List<String> known =
         commands.stream()
             .flatMap(one -> one.flags().stream())
-            .map(one -> "--" + one.replace("=", ""))
+            .map(one -> "--" + one.replaceFirst("=.*", ""))
             .distinct()
             .toList();
     String hint =
