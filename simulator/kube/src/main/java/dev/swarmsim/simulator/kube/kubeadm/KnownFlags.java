@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.kube.kubeadm;
 
+import java.util.Map;
+
 /**
  * The names of the real programs' flags, as {@code --help} lists them. One that takes a value ends
  * with {@code =}. They tell a typo from a flag that is only not simulated.
@@ -128,37 +130,56 @@ final class KnownFlags {
       config= pod-max-in-unschedulable-pods-duration= write-config-to=
       """;
 
-  /** Those of etcd 3.5 and 3.6, without the prefix {@code experimental-}. */
+  /** Those of etcd 3.6.5 that have one name, without the prefix {@code experimental-}. */
   static final String ETCD =
       """
       advertise-client-urls= auth-token-ttl= auth-token= auto-compaction-mode=
       auto-compaction-retention= auto-tls backend-batch-interval= backend-batch-limit=
-      backend-bbolt-freelist-type= bcrypt-cost= bootstrap-defrag-threshold-megabytes= cert-file=
-      cipher-suites= client-cert-allowed-hostname= client-cert-auth client-cert-file=
-      client-crl-file= client-key-file= compact-hash-check-enabled compact-hash-check-time=
-      compaction-batch-limit= compaction-sleep-interval= config-file= corrupt-check-time= cors=
-      data-dir= discovery-fallback= discovery-proxy= discovery-srv-name= discovery-srv=
-      discovery= distributed-tracing-address= distributed-tracing-instance-id=
-      distributed-tracing-sampling-rate= distributed-tracing-service-name= downgrade-check-time=
-      election-timeout= enable-distributed-tracing enable-grpc-gateway enable-lease-checkpoint
-      enable-lease-checkpoint-persist enable-log-rotation enable-pprof feature-gates=
-      force-new-cluster grpc-keepalive-interval= grpc-keepalive-min-time=
-      grpc-keepalive-timeout= heartbeat-interval= host-whitelist= initial-advertise-peer-urls=
-      initial-cluster-state= initial-cluster-token= initial-cluster= initial-corrupt-check
-      initial-election-tick-advance key-file= listen-client-http-urls= listen-client-urls=
-      listen-metrics-urls= listen-peer-urls= log-format= log-level= log-outputs=
-      log-rotation-config-json= logger= max-concurrent-streams= max-learners= max-request-bytes=
-      max-snapshots= max-txn-ops= max-wals= memory-mlock metrics= name= peer-auto-tls
+      backend-bbolt-freelist-type= bcrypt-cost= cert-file= cipher-suites=
+      client-cert-allowed-hostname= client-cert-auth client-cert-file= client-crl-file=
+      client-key-file= config-file= cors= data-dir= discovery-fallback= discovery-proxy=
+      discovery-srv-name= discovery-srv= discovery= election-timeout= enable-grpc-gateway
+      enable-log-rotation enable-pprof feature-gates= force-new-cluster grpc-keepalive-interval=
+      grpc-keepalive-min-time= grpc-keepalive-timeout= heartbeat-interval= host-whitelist=
+      initial-advertise-peer-urls= initial-cluster-state= initial-cluster-token=
+      initial-cluster= initial-election-tick-advance key-file= listen-client-http-urls=
+      listen-client-urls= listen-metrics-urls= listen-peer-urls= log-format= log-level=
+      log-outputs= log-rotation-config-json= logger= max-concurrent-streams= max-learners=
+      max-request-bytes= max-snapshots= max-txn-ops= max-wals= metrics= name= peer-auto-tls
       peer-cert-allowed-cn= peer-cert-allowed-hostname= peer-cert-file= peer-client-cert-auth
       peer-client-cert-file= peer-client-key-file= peer-crl-file= peer-key-file=
-      peer-skip-client-san-verification peer-trusted-ca-file= pre-vote quota-backend-bytes=
-      raft-read-timeout= raft-write-timeout= self-signed-cert-validity=
-      snapshot-catchup-entries= snapshot-count= socket-reuse-address socket-reuse-port
-      stop-grpc-service-on-defrag strict-reconfig-check tls-max-version= tls-min-version=
-      trusted-ca-file= txn-mode-write-with-shared-buffer unsafe-no-fsync v2-deprecation=
-      wal-dir= warning-apply-duration= warning-unary-request-duration=
-      watch-progress-notify-interval=
+      peer-trusted-ca-file= pre-vote quota-backend-bytes= raft-read-timeout= raft-write-timeout=
+      self-signed-cert-validity= snapshot-count= socket-reuse-address socket-reuse-port
+      strict-reconfig-check tls-max-version= tls-min-version= trusted-ca-file= unsafe-no-fsync
+      v2-deprecation= wal-dir=
       """;
+
+  /** Those of etcd 3.6.5 that have an older alias with that prefix. */
+  static final String ETCD_ALIASED =
+      """
+      bootstrap-defrag-threshold-megabytes= compact-hash-check-time= compaction-batch-limit=
+      compaction-sleep-interval= corrupt-check-time= distributed-tracing-address=
+      distributed-tracing-instance-id= distributed-tracing-sampling-rate=
+      distributed-tracing-service-name= downgrade-check-time= enable-distributed-tracing
+      memory-mlock peer-skip-client-san-verification snapshot-catchup-entries=
+      warning-apply-duration= warning-unary-request-duration= watch-progress-notify-interval=
+      """;
+
+  /** The switches of etcd 3.6.5 that exist only with the prefix, and their feature gates. */
+  static final Map<String, String> ETCD_GATES =
+      Map.of(
+          "experimental-compact-hash-check-enabled",
+          "CompactHashCheck",
+          "experimental-enable-lease-checkpoint",
+          "LeaseCheckpoint",
+          "experimental-enable-lease-checkpoint-persist",
+          "LeaseCheckpointPersist",
+          "experimental-initial-corrupt-check",
+          "InitialCorruptCheck",
+          "experimental-stop-grpc-service-on-defrag",
+          "StopGRPCServiceOnDefrag",
+          "experimental-txn-mode-write-with-shared-buffer",
+          "TxnModeWriteWithSharedBuffer");
 
   private KnownFlags() {}
 }

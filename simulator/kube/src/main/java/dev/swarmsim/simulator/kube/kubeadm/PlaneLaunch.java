@@ -41,7 +41,7 @@ public final class PlaneLaunch {
   private final Tree container;
   private final String root;
   private final SortedMap<String, String> flags = new TreeMap<>();
-  private Optional<Rejected> usageError = Optional.empty();
+  private Optional<Rejected> flagError = Optional.empty();
 
   /**
    * Reads a container of a pod.
@@ -61,8 +61,11 @@ public final class PlaneLaunch {
       while (!rest.isEmpty()) {
         readFlag(rest, known);
       }
+      if (program == PlaneProgram.ETCD) {
+        ExperimentalFlags.rename(flags);
+      }
     } catch (Rejected malformed) {
-      usageError = Optional.of(malformed);
+      flagError = Optional.of(malformed);
     }
   }
 
@@ -103,7 +106,7 @@ public final class PlaneLaunch {
           true);
     }
     String[] pair = word.replaceFirst("^--?", "").split("=", 2);
-    String name = ofEtcd ? pair[0].replaceFirst("^experimental-", "") : pair[0].replace('_', '-');
+    String name = ofEtcd ? pair[0] : pair[0].replace('_', '-');
     if (known.contains(name + "=") && (pair.length == 2 || !rest.isEmpty())) {
       flags.put(name, pair.length == 2 ? pair[1] : rest.remove());
     } else if (known.contains(name + "=")) {
@@ -157,8 +160,8 @@ public final class PlaneLaunch {
 
   /** Throws if the real program would exit at its start. */
   void check() {
-    if (usageError.isPresent()) {
-      throw usageError.get();
+    if (flagError.isPresent()) {
+      throw flagError.get();
     }
     SortedMap<String, String> usual = files.manifests().flags(program);
     flags.forEach(

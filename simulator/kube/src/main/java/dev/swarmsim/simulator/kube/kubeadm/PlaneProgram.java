@@ -85,7 +85,7 @@ public enum PlaneProgram {
   List<String> flags() {
     String all =
         switch (this) {
-          case ETCD -> KnownFlags.ETCD;
+          case ETCD -> KnownFlags.ETCD + KnownFlags.ETCD_ALIASED + ExperimentalFlags.names();
           case API_SERVER -> KnownFlags.SERVING + KnownFlags.API_SERVER;
           case CONTROLLER_MANAGER ->
               KnownFlags.SERVING + KnownFlags.ELECTED + KnownFlags.CONTROLLER_MANAGER;
