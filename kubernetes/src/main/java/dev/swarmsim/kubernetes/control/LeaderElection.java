@@ -16,8 +16,9 @@ import java.util.random.RandomGenerator;
  * Elects one process by a lease in {@code kube-system}, as client-go does.
  *
  * <p>The leader renews the lease every 2 s, and gives up after 10 s without success. Another takes
- * it once it has seen no change for 15 s on its own clock. The election ends with the leadership:
- * the process has to exit.
+ * it if it has no holder, or has not changed for its {@code leaseDurationSeconds} on that process's
+ * own clock. Each renewal sets that field to 15. The election ends with the leadership: the process
+ * has to exit.
  */
 public final class LeaderElection {
   private static final long LEASE_SECONDS = 15;
@@ -77,19 +78,24 @@ public final class LeaderElection {
             seenNanos = timers.monotonicNanos();
           }
           seen = result.succeeded() ? result.body() : seen;
-          boolean free =
-              seen.text("spec.holderIdentity", identity).equals(identity)
-                  || timers.monotonicNanos() - seenNanos > LEASE_SECONDS * Times.SECOND;
           if (result.code() == 404) {
             write(
                 ApiRequest.create(ApiKind.LEASE, held(ApiKind.LEASE.named("kube-system", name))),
                 this::retry);
-          } else if (result.succeeded() && free) {
+          } else if (result.succeeded() && mayTake()) {
             renew(this::retry);
           } else {
             retry();
           }
         });
+  }
+
+  private boolean mayTake() {
+    String holder = seen.text("spec.holderIdentity");
+    long durationNanos = seen.number("spec.leaseDurationSeconds", 0) * Times.SECOND;
+    return holder.isEmpty()
+        || holder.equals(identity)
+        || timers.monotonicNanos() - seenNanos >= durationNanos;
   }
 
   private void renew(Runnable onFailure) {
@@ -104,14 +110,12 @@ public final class LeaderElection {
           Tree.of(
               "holderIdentity",
               identity,
-              "leaseDurationSeconds",
-              LEASE_SECONDS,
               "acquireTime",
               now,
               "leaseTransitions",
               spec.number("leaseTransitions", -1) + 1);
     }
-    return lease.put("spec", spec.put("renewTime", now));
+    return lease.put("spec", spec.put("leaseDurationSeconds", LEASE_SECONDS).put("renewTime", now));
   }
 
   private void write(ApiRequest request, Runnable onFailure) {
