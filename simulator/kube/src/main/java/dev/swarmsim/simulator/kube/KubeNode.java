@@ -25,6 +25,7 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.machine.NodeSoftware.Start;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.machine.UnconfiguredService;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
@@ -86,6 +87,7 @@ public final class KubeNode implements NodeSoftware {
   private final PodHost host;
   private final String name;
   private final Optional<KubeadmNode> kubeadm;
+  private final UnconfiguredKubelet unconfiguredKubelet;
   private final Map<String, ElectedProcess> elected = new TreeMap<>();
   private Optional<PlainEngine> engine = Optional.empty();
   private Optional<KubeletProcess> kubelet = Optional.empty();
@@ -109,6 +111,7 @@ public final class KubeNode implements NodeSoftware {
         };
     this.kubeadm =
         shared.staticPods().map(any -> new KubeadmNode(this, infrastructure, shared.etcd()));
+    this.unconfiguredKubelet = new UnconfiguredKubelet(kubeadm);
   }
 
   /** Returns its files and the like; empty unless kubelets run the control plane. */
@@ -134,6 +137,10 @@ public final class KubeNode implements NodeSoftware {
 
   /** Sets its role. The caller starts or kills the programs that this adds or takes away. */
   void role(Role next) {
+    if (next != role) {
+      // Both kubeadm join and kubeadm reset stop the unit first.
+      unconfiguredKubelet.stop();
+    }
     role = next;
     replaced = false;
     kubeadm.ifPresent(own -> own.install(false));
@@ -229,6 +236,11 @@ public final class KubeNode implements NodeSoftware {
   }
 
   @Override
+  public Optional<UnconfiguredService> unconfiguredService() {
+    return role == Role.NONE ? Optional.of(unconfiguredKubelet) : Optional.empty();
+  }
+
+  @Override
   public void start(SimProcess process, Start how) {
     if (isStaticPod(process.name())) {
       // Its container launches it.
@@ -242,6 +254,9 @@ public final class KubeNode implements NodeSoftware {
       }
       engine = Optional.of(new PlainEngine(infrastructure, host, process));
       engine.get().started();
+      if (role == Role.NONE) {
+        unconfiguredKubelet.boot();
+      }
     } else if (hasRun.add(process.name()) || ofPlane.isEmpty()) {
       // A new cluster starts without a delay, since nothing can be observed before it has formed.
       process.run(() -> launch(process));
@@ -412,6 +427,7 @@ public final class KubeNode implements NodeSoftware {
   @Override
   public int powerOff() {
     powerCuts++;
+    unconfiguredKubelet.poweredOff();
     return host.powerOff();
   }
 
@@ -424,6 +440,7 @@ public final class KubeNode implements NodeSoftware {
   @Override
   public void wipe() {
     powerCuts++;
+    unconfiguredKubelet.poweredOff();
     host.wipe();
     findPod().ifPresent(EtcdPod::wipe);
     kubeadm.ifPresent(KubeadmNode::wipe);

@@ -35,6 +35,9 @@ public final class KubeadmNode implements PlaneContainers.Machine, EtcdPod.Manif
   /** {@code RestartSec} of the kubelet's unit. */
   private static final long RESTART_NANOS = 10 * Times.SECOND;
 
+  private static final String STARTED =
+      "systemd[1]: Started kubelet.service - kubelet: The Kubernetes Node Agent.";
+
   private static final String PORT = ":" + MessagePort.API_SERVER;
 
   private final KubeNode node;
@@ -144,7 +147,7 @@ public final class KubeadmNode implements PlaneContainers.Machine, EtcdPod.Manif
       Supplier<List<String>> balanced,
       Consumer<KubeletProcess.Kubeadm> launch) {
     KubeletConfig config;
-    journal.print("systemd[1]: Started kubelet.service - kubelet: The Kubernetes Node Agent.");
+    journal.print(STARTED);
     try {
       config = KubeletConfig.read(files);
     } catch (IllegalArgumentException unusable) {
@@ -193,6 +196,25 @@ public final class KubeadmNode implements PlaneContainers.Machine, EtcdPod.Manif
     }
     kubeletError = Optional.of(error);
     infrastructure.changed();
+    logExit(error);
+  }
+
+  /** Returns the error with which a kubelet would exit if it read its files now. */
+  Optional<String> configError() {
+    try {
+      KubeletConfig.read(files);
+      return Optional.empty();
+    } catch (IllegalArgumentException unusable) {
+      return Optional.of(unusable.getMessage());
+    }
+  }
+
+  void logFailedStart(String error) {
+    journal.print(STARTED);
+    logExit(error);
+  }
+
+  private void logExit(String error) {
     journal.klog('E', "run.go:72", "\"command failed\" err=" + TreeJson.of(error));
     journal.print(
         "systemd[1]: kubelet.service: Main process exited, code=exited, status=1/FAILURE");

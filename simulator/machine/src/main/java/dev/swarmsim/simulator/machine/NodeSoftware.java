@@ -25,6 +25,11 @@ public interface NodeSoftware {
     return programs();
   }
 
+  /** Returns a service that is installed, but is none of the {@link #programs} for now. */
+  default Optional<UnconfiguredService> unconfiguredService() {
+    return Optional.empty();
+  }
+
   /** Starts a program from what is on the machine's disk. All its work must run on the process. */
   void start(SimProcess process, Start how);
 

@@ -2,7 +2,11 @@ package dev.swarmsim.simulator.cluster.terminal;
 
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import dev.swarmsim.simulator.machine.NodeSoftware;
+import dev.swarmsim.simulator.machine.UnconfiguredService;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code systemctl} and {@code service}: other spellings of the faults stop, kill and restart. */
@@ -15,14 +19,30 @@ final class Systemctl {
   private static final String ENGINE = "Engine";
   private static final String VERBS = "start|stop|restart|status";
 
+  private enum State {
+    RUNNING("active", "(running)"),
+    FAILING("activating", "(auto-restart) (Result: exit-code)"),
+    DEAD("inactive", "(dead)");
+
+    private final String word;
+    private final String detail;
+
+    State(String word, String detail) {
+      this.word = word;
+      this.detail = detail;
+    }
+  }
+
   private final ProgramCall call;
   private final TerminalMachine machine;
+  private final NodeSoftware software;
   private final List<String> programs;
 
   private Systemctl(ProgramCall call) {
     this.call = call;
     this.machine = TerminalMachine.of(call);
-    this.programs = machine.cluster().infrastructure().node(machine.name()).services();
+    this.software = machine.cluster().infrastructure().node(machine.name());
+    this.programs = software.services();
   }
 
   /** Returns whether a line is Linux's {@code service}, and not Docker's without its first word. */
@@ -67,47 +87,65 @@ final class Systemctl {
   }
 
   private CompletableFuture<Integer> run(String verb, String unit) {
+    Optional<UnconfiguredService> unconfigured = software.unconfiguredService();
+    boolean hasContainerd = programs.size() > 1 || unconfigured.isPresent();
     String program =
-        unit.equals("docker") || (unit.equals("containerd") && programs.size() > 1) ? ENGINE : unit;
-    if (!programs.contains(program)
-        && machine.cluster().infrastructure().node(machine.name()).programs().contains(program)) {
+        unit.equals("docker") || (unit.equals("containerd") && hasContainerd) ? ENGINE : unit;
+    if (unconfigured.filter(service -> service.name().equals(unit)).isPresent()) {
+      return CompletableFuture.completedFuture(runUnconfigured(verb, unconfigured.get()));
+    } else if (!programs.contains(program) && software.programs().contains(program)) {
       return CompletableFuture.completedFuture(notFound(verb, unit));
     } else if (!programs.contains(program) || unit.equals(ENGINE)) {
-      List<String> known = programs.stream().map(name -> name.replace(ENGINE, "docker")).toList();
+      var known = new ArrayList<>(programs);
+      known.replaceAll(name -> name.replace(ENGINE, "docker"));
+      unconfigured.ifPresent(service -> known.add(service.name()));
       throw new IllegalArgumentException(
           "the unit %s is not simulated; %s has %s"
               .formatted(unit, machine.name(), String.join(", ", known)));
     }
     boolean active = machine.hardware().process(program).isPresent();
+    if (!verb.matches("start|stop|restart")) {
+      boolean failing = machine.system().filter(own -> own.keepsFailing(program)).isPresent();
+      State state = active ? State.RUNNING : State.DEAD;
+      return CompletableFuture.completedFuture(report(verb, unit, failing ? State.FAILING : state));
+    }
+    CompletableFuture<Integer> stopped =
+        active && !verb.equals("start")
+            ? stop(unit, program)
+            : CompletableFuture.completedFuture(0);
+    return verb.equals("stop") || (active && verb.equals("start"))
+        ? stopped
+        : stopped.thenCompose(unused -> start(program));
+  }
+
+  /** A start succeeds, since systemd does not wait for the program to read its files. */
+  private int runUnconfigured(String verb, UnconfiguredService service) {
+    if (!verb.matches("start|stop|restart")) {
+      return report(verb, service.name(), service.isStarted() ? State.FAILING : State.DEAD);
+    }
+    machine.line().usedShell();
+    if (!verb.equals("start")) {
+      service.stop();
+    }
+    if (!verb.equals("stop")) {
+      service.start();
+    }
+    return 0;
+  }
+
+  /** Runs a verb that changes nothing, and returns its exit code. */
+  private int report(String verb, String unit, State state) {
     if (verb.contains("enable")) {
       // Each unit starts with its machine, and none can be disabled.
       call.print(verb.equals("enable") ? "" : "enabled\n");
-      return CompletableFuture.completedFuture(0);
-    } else if (verb.matches("is-active|status")
-        && machine.system().filter(own -> own.keepsFailing(program)).isPresent()) {
-      call.print(
-          verb.equals("status")
-              ? "● %s.service\n     Active: activating (auto-restart) (Result: exit-code)\n"
-                  .formatted(unit)
-              : "activating\n");
-      return CompletableFuture.completedFuture(INACTIVE);
-    } else if (verb.equals("is-active")) {
-      call.print(active ? "active\n" : "inactive\n");
-    } else if (verb.equals("status")) {
-      call.print(
-          "%s %s.service\n     Active: %s\n"
-              .formatted(
-                  active ? "●" : "○", unit, active ? "active (running)" : "inactive (dead)"));
-    } else {
-      CompletableFuture<Integer> stopped =
-          active && !verb.equals("start")
-              ? stop(unit, program)
-              : CompletableFuture.completedFuture(0);
-      return verb.equals("stop") || (active && verb.equals("start"))
-          ? stopped
-          : stopped.thenCompose(unused -> start(program));
+      return 0;
     }
-    return CompletableFuture.completedFuture(active ? 0 : INACTIVE);
+    call.print(
+        verb.equals("status")
+            ? "%s %s.service\n     Active: %s %s\n"
+                .formatted(state == State.DEAD ? "○" : "●", unit, state.word, state.detail)
+            : state.word + "\n");
+    return state == State.RUNNING ? 0 : INACTIVE;
   }
 
   /** Reports a program that is no service, because a kubelet runs it. */

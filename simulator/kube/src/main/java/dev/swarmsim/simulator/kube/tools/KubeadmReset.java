@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.machine.CommandConsole;
+import dev.swarmsim.simulator.machine.UnconfiguredService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -102,6 +103,7 @@ final class KubeadmReset {
             run.machine(),
             node.programs(),
             () -> {
+              node.unconfiguredService().ifPresent(UnconfiguredService::stop);
               var unused = node.host().powerOff();
               run.etcd().find(run.machine()).ifPresent(EtcdPod::uninstall);
               run.cluster().assign(run.machine(), KubeNode.Role.NONE);
