@@ -122,9 +122,20 @@ class OtherCommandsTest {
             .out()
             .startsWith(
                 """
-                4 managers: majority 4/2 + 1 = 3, so 1 may fail.
-                The often-quoted (N+1)/2 = 2 is one short: two halves of 2 could both commit.
+                4 managers: quorum 4/2 + 1 = 3, so 1 may fail.
+                The often-quoted quorum (N+1)/2 = 2.5 is right only if it is rounded up to 3.
+                Rounded down, it is one short: two halves of 2 could both commit.
+                The tolerance (N-1)/2 = 1.5 is right if it is rounded down.
                 """),
         result.out());
+  }
+
+  @Test
+  void quorumTableNamesEachFormulaAndHowItIsRounded() {
+    String table = shell.type("quorum", "--simulate", "0").out();
+
+    assertTrue(
+        table.startsWith("managers  quorum  may fail   quorum (N+1)/2  tolerance (N-1)/2"), table);
+    assertTrue(table.contains("the quorum (N+1)/2 is right only if it is rounded up"), table);
   }
 }

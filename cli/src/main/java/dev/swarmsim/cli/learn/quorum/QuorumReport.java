@@ -30,7 +30,8 @@ public final class QuorumReport {
     lines.accept(
         paint.strong(
             words.sentence("managers")
-                + "  majority  may fail   quoted: (N+1)/2  (N-1)/2   every subset crashed once"));
+                + "  quorum  may fail   quorum (N+1)/2  tolerance (N-1)/2   every subset crashed"
+                + " once"));
   }
 
   /** Prints the row for one group size. */
@@ -39,7 +40,7 @@ public final class QuorumReport {
     lines.accept(
         String.format(
                 Locale.ROOT,
-                "%" + words.sentence("managers").length() + "d  %8d  %8d   %17s  %7d   %s",
+                "%" + words.sentence("managers").length() + "d  %6d  %8d   %14s  %17d   %s",
                 numbers.managers(),
                 numbers.majority(),
                 numbers.tolerance(),
@@ -75,20 +76,17 @@ public final class QuorumReport {
    */
   public void lesson(String command) {
     lines.accept("");
-    lines.accept(
-        "A majority is N/2, rounded down, + 1, so any two majorities share a "
-            + words.manager()
-            + ".");
-    lines.accept(
-        "The often-quoted (N+1)/2 is the same for odd N. For even N (marked !) it is one short:");
-    lines.accept(
-        "both halves could commit writes (split brain). The fault tolerance (N-1)/2 is correct"
-            + " for");
-    lines.accept(
-        "every N. An even number of "
-            + words.sentence("managers")
-            + " tolerates no more failures than the odd number");
-    lines.accept("below it.");
+    """
+    The quorum is a majority: N/2, rounded down, + 1. So any two quorums share a %s.
+    Course notes often give the quorum as (N+1)/2, and the fault tolerance, which is how many
+    may fail, as (N-1)/2. Their two columns round down, which is right for the tolerance.
+    For even N (marked !), the quorum (N+1)/2 is right only if it is rounded up. Rounded down,
+    it is one short: both halves could commit writes (split brain).
+    An even number of %s tolerates no more failures than the odd number below it.
+    """
+        .formatted(words.manager(), words.sentence("managers"))
+        .lines()
+        .forEach(lines);
     lines.accept("");
     lines.accept("  " + command + " run scenarios/half-is-not-a-majority.yaml    see it happen");
     lines.accept(
@@ -100,19 +98,11 @@ public final class QuorumReport {
     lines.accept(
         String.format(
             Locale.ROOT,
-            "%s: majority %s, so %d may fail.",
+            "%s: quorum %s, so %d may fail.",
             Prose.count(numbers.managers(), words.manager()),
             numbers.sum(),
             numbers.tolerance()));
-    lines.accept(
-        numbers.quoteIsRight()
-            ? String.format(
-                Locale.ROOT, "The often-quoted (N+1)/2 = %d is the same.", numbers.quotedQuorum())
-            : String.format(
-                Locale.ROOT,
-                "The often-quoted (N+1)/2 = %d is one short: two halves of %d could both commit.",
-                numbers.quotedQuorum(),
-                numbers.managers() / 2));
+    compareWithQuoted(numbers);
     lines.accept("");
     lines.accept(paint.strong("crashed  left   by the formula   simulated"));
     for (int crashed = 0; crashed <= numbers.managers(); crashed++) {
@@ -141,5 +131,25 @@ public final class QuorumReport {
             ? paint.good(
                 String.format(Locale.ROOT, "all %d subsets match the formula", tally.subsets()))
             : paint.bad("the formula does not hold: " + surprise(tally)));
+  }
+
+  private void compareWithQuoted(QuorumNumbers numbers) {
+    String text =
+        numbers.quoteIsRight()
+            ? "The often-quoted quorum (N+1)/2 = %1$d is the same, and so is the tolerance (N-1)/2"
+                + " = %3$d."
+            : """
+            The often-quoted quorum (N+1)/2 = %1$d.5 is right only if it is rounded up to %2$d.
+            Rounded down, it is one short: two halves of %1$d could both commit.
+            The tolerance (N-1)/2 = %3$d.5 is right if it is rounded down.
+            """;
+    String.format(
+            Locale.ROOT,
+            text,
+            numbers.quotedQuorum(),
+            numbers.majority(),
+            numbers.quotedTolerance())
+        .lines()
+        .forEach(lines);
   }
 }
