@@ -127,6 +127,7 @@ final class PeerLink<M> {
     } else {
       replyDueNanos = dueBefore;
       counters.droppedBySlowPeer++;
+      listener.interrupted(peer);
     }
   }
 
@@ -167,6 +168,7 @@ final class PeerLink<M> {
 
   /** Handles a closed connection or a failed attempt to connect. */
   void lost(long nowNanos, Connection<M> connection, String why) {
+    boolean wasInUse = connection.equals(open());
     if (connection.equals(dialled)) {
       if (phase == Phase.CONNECTED) {
         counters.connectionsLost++;
@@ -187,6 +189,8 @@ final class PeerLink<M> {
     lastError = why;
     if (dialled == null && accepted == null) {
       giveUp();
+    } else if (wasInUse) {
+      listener.interrupted(peer);
     }
   }
 

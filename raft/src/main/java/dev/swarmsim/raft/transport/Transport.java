@@ -30,6 +30,13 @@ public interface Transport<M> extends AutoCloseable {
     void unreachable(String peer);
 
     /**
+     * Called when messages to a peer may have been lost, although later ones can arrive: the
+     * connection in use has closed while a second one remains, or a write was dropped. Raft needs
+     * no such call, but a stream without retransmission does. It can run inside {@link #send}.
+     */
+    default void interrupted(String peer) {}
+
+    /**
      * Called when this node rejects a connection.
      *
      * @param remote the peer's address if it is known, otherwise that of the connection

@@ -12,6 +12,7 @@ final class Recorder implements Transport.Listener<String> {
   private static final long TIMEOUT_SECONDS = RealTime.TIMEOUT_SECONDS;
 
   private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> interruptions = new LinkedBlockingQueue<>();
 
   @Override
   public void received(String from, String message) {
@@ -26,6 +27,16 @@ final class Recorder implements Transport.Listener<String> {
   @Override
   public void unreachable(String peer) {
     events.add("unreachable " + peer);
+  }
+
+  @Override
+  public void interrupted(String peer) {
+    interruptions.add(peer);
+  }
+
+  /** The peers of all interruptions, which are none of the other reports. */
+  List<String> interruptions() {
+    return List.copyOf(interruptions);
   }
 
   /** Waits for the next report. */

@@ -181,8 +181,32 @@ class SwitchboardTest {
 
     assertEquals("b", quick.log.getLast());
     assertEquals(1, board.counters().droppedBySlowPeer());
+    assertEquals(List.of("slow:1"), listener.interruptions());
     board.tick(millis(10_000));
     assertEquals(List.of(), listener.all());
+  }
+
+  @Test
+  void lossOfTheUsedOneOfTwoConnectionsIsAnInterruption() {
+    FakeConnection used = established("you:1");
+    FakeConnection unused = acceptedFrom("you:1");
+    board.closed(1, unused, "reset");
+    assertEquals(List.of(), listener.interruptions());
+    FakeConnection remaining = acceptedFrom("you:1");
+
+    board.closed(2, used, "reset");
+    board.send(3, "you:1", "a");
+
+    assertEquals(List.of("you:1"), listener.interruptions());
+    assertEquals(List.of(), listener.all());
+    assertEquals("a", remaining.log.getLast());
+  }
+
+  private FakeConnection acceptedFrom(String peer) {
+    var connection = new FakeConnection();
+    board.accepted(1, connection);
+    board.received(1, connection, hello("c", peer));
+    return connection;
   }
 
   private FakeConnection established(String peer) {

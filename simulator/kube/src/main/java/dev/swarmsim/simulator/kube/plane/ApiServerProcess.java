@@ -540,4 +540,17 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
 
     streams.lost(peer);
   }
+
+  /** A real watch ends with its connection, so none may continue after a gap. */
+  @Override
+  public void interrupted(String peer) {
+    Map<Long, Runnable> open = watches.getOrDefault(peer, Map.of());
+    if (open.isEmpty()) {
+      return;
+    }
+    port.discardUnsent(peer);
+    open.keySet().forEach(id -> port.send(peer, new KubeMessage.WatchEnded(id)));
+    open.values().forEach(Runnable::run);
+    open.clear();
+  }
 }

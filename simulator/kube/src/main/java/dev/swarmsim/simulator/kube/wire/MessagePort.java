@@ -35,6 +35,9 @@ public final class MessagePort implements Transport.Listener<List<KubeMessage>> 
 
     /** Called when messages to or from a peer may have been lost. */
     void lost(String peer);
+
+    /** Called when messages to a peer may have been lost, although later ones can arrive. */
+    default void interrupted(String peer) {}
   }
 
   private final SimProcess process;
@@ -93,6 +96,11 @@ public final class MessagePort implements Transport.Listener<List<KubeMessage>> 
     unsent.computeIfAbsent(to, peer -> new ArrayList<>(2)).add(message);
   }
 
+  /** Drops the messages to a peer that have not left in this turn. */
+  public void discardUnsent(String to) {
+    unsent.remove(to);
+  }
+
   private void flush() {
     Map<String, List<KubeMessage>> batches = unsent;
     unsent = new LinkedHashMap<>();
@@ -112,5 +120,10 @@ public final class MessagePort implements Transport.Listener<List<KubeMessage>> 
   @Override
   public void unreachable(String peer) {
     receiver.lost(peer);
+  }
+
+  @Override
+  public void interrupted(String peer) {
+    receiver.interrupted(peer);
   }
 }

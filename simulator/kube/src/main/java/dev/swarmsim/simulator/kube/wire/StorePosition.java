@@ -12,8 +12,8 @@ public record StorePosition(int history, long revision) {
   /** The position of a client that has read nothing. */
   public static final StorePosition NONE = new StorePosition(0, 0);
 
-  /** Returns the later of this position and a revision. */
+  /** Returns the later of this position and a revision. {@link #NONE} stays until a list. */
   public StorePosition advancedTo(long other) {
-    return other > revision ? new StorePosition(history, other) : this;
+    return other > revision && !equals(NONE) ? new StorePosition(history, other) : this;
   }
 }
