@@ -79,6 +79,7 @@ class RoutesSameAsJvmTest {
     for (FaultKind<?> fault : faults) {
       injected += send("POST step", fault.example(), 1_500).startsWith("200") ? 1 : 0;
       succeed("GET explain?what=elections");
+      succeed("GET repair");
       send("GET explain?what=web", "", 0);
       send("POST step", "heal all", 0);
       send("POST step", "restart all", 1_500);

@@ -136,7 +136,12 @@ public final class StatusLog implements ClusterObserver {
   private void reportQuorum(Quorum now) {
     // The members of a new cluster start one after the other, so it has no quorum to lose at first.
     formed |= now.isReached();
-    if (!formed || now.voters().isEmpty() || now.isReached() == lost.isEmpty()) {
+    if (!formed || now.isReached() == lost.isEmpty()) {
+      return;
+    } else if (now.votes().isEmpty()) {
+      lost = Optional.of(now);
+      String text = "the quorum is lost: no machine has the data of a manager";
+      sink.status(timeNanos, new Line(false, cluster.orchestrator().words().sentence(text)));
       return;
     }
     String what =

@@ -75,9 +75,9 @@ class RepairPageTest {
     try (var page = new ServedPage("managers: 3, workers: 2", SEED, Browser.PHONE)) {
       loseQuorum(page);
 
-      page.browser.clickText("Restart m2");
+      page.browser.clickText("Start m2");
       passUntil(page, INVITATION, "one more failure");
-      page.browser.clickText("Restart m3");
+      page.browser.clickText("Start m3");
 
       passUntil(page, HEADLINE, "Healthy");
       assertEquals(List.of(), page.browser.problems());

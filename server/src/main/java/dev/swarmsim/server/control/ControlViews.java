@@ -10,9 +10,15 @@ import dev.swarmsim.server.page.PageFiles;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
+import dev.swarmsim.simulator.repair.RepairPlan;
+import dev.swarmsim.simulator.repair.RepairStep;
+import dev.swarmsim.simulator.repair.RepairWay;
 import dev.swarmsim.simulator.report.DiagramReasons;
 import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +32,7 @@ import java.util.function.Supplier;
  *   <li>{@code GET /}: the live page; {@code GET /state}: the current state, as JSON, with {@code
  *       ?cut=managers} without the cut links among workers
  *   <li>{@code GET /nodes}: the status of each node
- *   <li>{@code GET /explain?what=web.3}
+ *   <li>{@code GET /explain?what=web.3}; {@code GET /repair}: the steps of {@code explain quorum}
  *   <li>{@code GET /reasons?of=service:web}: adds rows to the recording; see {@link DiagramReasons}
  *   <li>{@code GET /task}: see {@link LiveTask}; an empty object if no scenario is played
  *   <li>{@code GET /shell}: see {@link TerminalRoutes}
@@ -76,6 +82,7 @@ final class ControlViews implements HttpHandler {
         String what = request.parameter("what").orElse("");
         yield world.enter(stage -> explain(stage, what));
       }
+      case "/repair" -> world.enter(ControlViews::repair);
       case "/task" ->
           world.enter(
               stage -> json(Json.compact(world.task().map(LiveTask::json).orElse(Map.of()))));
@@ -151,6 +158,34 @@ final class ControlViews implements HttpHandler {
 
   private static HttpResponse json(String json) {
     return HttpResponse.json(200, json);
+  }
+
+  private static HttpResponse repair(SimStage stage) {
+    Optional<String> refusal = stage.commands().terminal().rules().refusalToExplain();
+    if (refusal.isPresent()) {
+      return text(409, refusal.get());
+    }
+    RepairPlan plan = stage.explainer().repairPlan();
+    return json(
+        Json.compact(
+            new JsonObject()
+                .put("first", way(plan.first()))
+                .put("ifGone", way(plan.ifGone()))
+                .build()));
+  }
+
+  private static Map<String, Object> way(RepairWay way) {
+    var steps = new ArrayList<Map<String, Object>>();
+    for (RepairStep step : way.steps()) {
+      steps.add(
+          new JsonObject()
+              .put("kind", Prose.word(step.kind()))
+              .put("goal", step.goal())
+              .put("machine", step.machine())
+              .put("lines", step.lines())
+              .build());
+    }
+    return new JsonObject().put("notes", way.notes()).put("steps", steps).build();
   }
 
   private static HttpResponse explain(SimStage stage, String what) {

@@ -4,6 +4,7 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.cluster.NodeInspector;
 import dev.swarmsim.simulator.cluster.StoredState;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.json.Rfc3339;
@@ -145,7 +146,7 @@ public final class LiveState {
   private static String leader(Quorum quorum) {
     return quorum
         .leader()
-        .map(Quorum.Member::name)
+        .map(QuorumMember::name)
         .or(() -> quorum.stale().stream().filter(quorum.reach()::contains).findFirst())
         .orElse("");
   }

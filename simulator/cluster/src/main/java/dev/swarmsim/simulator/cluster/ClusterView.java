@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.cluster;
 
+import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.NodeReport;
@@ -128,5 +129,20 @@ public interface ClusterView {
   /** Returns whether a node's member is outside the cluster, although its group may be newer. */
   default boolean isOutsider(String node) {
     return false;
+  }
+
+  /**
+   * Returns whether clients can use the group of a node's member. Internal: not a supported API.
+   */
+  default boolean servesClients(String node) {
+    return true;
+  }
+
+  /**
+   * Returns whether a machine runs a member that it once had, or would start it again. Internal:
+   * not a supported API.
+   */
+  default boolean keeps(String node, String group, MemberId id) {
+    return holdsMember(node) || hasMember(node);
   }
 }

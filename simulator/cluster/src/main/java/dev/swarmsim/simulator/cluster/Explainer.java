@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.repair.RepairPlan;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,6 +71,9 @@ public final class Explainer implements ClusterObserver {
     }
     try {
       reasons.explain(subject, text);
+      if (reasons.isAboutQuorum(subject)) {
+        quorum().ifPresent(quorum -> quorum.addRepair(text));
+      }
     } catch (NoSuchSubjectException unknown) {
       // No workload has a space in its name, so the second form always means the quorum.
       if (!subject.equals(QUORUM) && !subject.equals("the " + QUORUM)) {
@@ -79,12 +83,22 @@ public final class Explainer implements ClusterObserver {
     }
   }
 
+  /** Returns the steps that {@code explain quorum} prints. Internal: not a supported API. */
+  public RepairPlan repairPlan() {
+    return planner().plan();
+  }
+
+  private RepairPlanner planner() {
+    tracker.update();
+    return new RepairPlanner(cluster, cluster.repair().guide(tracker.groups()));
+  }
+
   /** Returns empty until it is attached. */
   private Optional<QuorumExplanation> quorum() {
     if (cluster == null) {
       return Optional.empty();
     }
-    tracker.update();
-    return Optional.of(new QuorumExplanation(cluster, tracker.quorum()));
+    RepairPlanner planner = planner();
+    return Optional.of(new QuorumExplanation(cluster, tracker.quorum(), planner));
   }
 }

@@ -1,349 +1,296 @@
 package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.ExplanationText;
-import dev.swarmsim.simulator.explain.QuorumRepair;
-import dev.swarmsim.simulator.machine.SimMachine;
-import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.repair.DataCopy;
+import dev.swarmsim.simulator.repair.Inventory;
+import dev.swarmsim.simulator.repair.RepairGuide;
+import dev.swarmsim.simulator.repair.RepairPlan;
+import dev.swarmsim.simulator.repair.RepairStep;
+import dev.swarmsim.simulator.repair.RepairWay;
 import dev.swarmsim.simulator.scenario.ClusterWords;
-import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The output of {@code explain quorum}: the voters, whether writes commit, and the remedy. */
+/** The output of {@code explain quorum}: the voters, whether writes commit, and the next steps. */
 final class QuorumExplanation {
-  /** The fewest voters that survive a failure. */
-  private static final int TOLERANT_VOTERS = 3;
-
-  /** Why a voter takes no part, and the fault that ends this. */
-  private enum Absence {
-    OFF("has no power", "restart"),
-    STOPPED("has power, but its member does not run", "restart"),
-    PAUSED("is paused", "resume"),
-    LOCKED("is locked", "run docker swarm unlock on"),
-    DETACHED(
-        "claims to be in no swarm, but has its data, which an init or join there would erase",
-        "run systemctl restart docker on"),
-    CUT_OFF("runs, but is cut off", "heal"),
-    EMPTY("has no data of this cluster, so a restart does not help", "");
-
-    private final String state;
-    private final String fault;
-
-    Absence(String state, String fault) {
-      this.state = state;
-      this.fault = fault;
-    }
-  }
+  /** The most steps that a conclusion names. */
+  private static final int MAX_GOALS = 3;
 
   private final SimCluster cluster;
-  private final ClusterView view;
   private final ClusterWords words;
-  private final QuorumRepair repair;
-  private final Quorum quorum;
+  private final RepairPlanner planner;
+  private final Inventory inventory;
+  private final RepairPlan plan;
 
-  /** The machines of the voters, each once. */
-  private final List<String> machines;
+  /** The group that the log and the drawing show. */
+  private final Quorum shown;
 
-  private final List<String> missing;
-  private final List<String> moved;
+  /** The group that the advice is about. */
+  private final Quorum group;
 
-  /** The machines that joined again, whose former members still vote. */
-  private final List<String> rejoined;
-
-  QuorumExplanation(SimCluster cluster, Quorum quorum) {
+  QuorumExplanation(SimCluster cluster, Quorum shown, RepairPlanner planner) {
     this.cluster = cluster;
-    this.view = cluster.view();
     this.words = cluster.orchestrator().words();
-    this.repair = cluster.repair();
-    this.quorum = quorum;
-    this.machines = quorum.voters().stream().distinct().toList();
-    this.missing = machines.stream().filter(one -> !quorum.reach().contains(one)).toList();
-    this.moved =
-        machines.size() == 1 ? List.of() : quorum.up().stream().filter(repair::hasMoved).toList();
-    this.rejoined =
-        machines.stream().filter(one -> Collections.frequency(quorum.voters(), one) > 1).toList();
+    this.planner = planner;
+    this.inventory = planner.inventory();
+    this.plan = planner.plan();
+    this.shown = shown;
+    this.group = plan.kept().orElse(shown);
   }
 
   void explain(ExplanationText text) {
-    if (quorum.voters().isEmpty()) {
+    if (group.votes().isEmpty()) {
       text.title(words.sentence("no quorum: no machine has the data of a manager"));
-      addRestore("if there was a " + words.cluster(), text);
-      return;
-    }
-    text.title((quorum.isReached() ? "quorum: " : "no quorum: ") + count());
-    machines.forEach(voter -> text.now(voter + " " + state(voter)));
-    rejoined.forEach(
-        one ->
-            text.now(
-                one + " has joined again, and its dead former member still counts as one more"));
-    if (quorum.isReached()) {
-      explainReached(text);
     } else {
-      explainLost(text);
+      Quorum counted = shown.isReached() && !group.isReached() ? shown : group;
+      text.title((counted.isReached() ? "quorum: " : "no quorum: ") + count(counted));
+      describeMachines(text);
+      text.conclude(conclusion());
     }
+    addSteps(text);
   }
 
   /** Adds the way to this explanation to that of the elections, if none can be won. */
   void concludeElections(ExplanationText text) {
-    if (!quorum.isReached() && !quorum.voters().isEmpty()) {
+    if (!shown.isReached() && !shown.votes().isEmpty()) {
       text.conclude(
           new Conclusion(
-              "no election can be won: " + count(),
+              "no election can be won: " + count(shown),
               rule(),
-              revival().map(faults -> faults + "; ").orElse("")
-                  + "explain quorum has the repair for machines that are gone for good"));
+              goals().map(goals -> goals + "; ").orElse("") + "explain quorum has the commands"));
     }
   }
 
-  private String count() {
-    int voters = quorum.voters().size();
+  private String count(Quorum counted) {
+    int voters = counted.votes().size();
     return "%d of %d %s reachable, %d needed"
         .formatted(
-            quorum.reach().size(),
+            counted.reach().size(),
             voters,
             voters == 1 ? words.member() : words.members(),
-            quorum.need());
+            counted.need());
   }
 
   private String rule() {
-    return quorum.need() < quorum.majority()
-        ? "the quorum rule accepts %d votes, which is not a majority".formatted(quorum.need())
+    return group.need() < group.majority()
+        ? "the quorum rule accepts %d votes, which is not a majority".formatted(group.need())
         : "a quorum is more than half of all %s, lost ones included".formatted(words.members());
   }
 
-  private String state(String voter) {
-    if (moved.contains(voter)) {
-      return "runs, but its peers call its old address";
-    } else if (!missing.contains(voter) || (quorum.up().contains(voter) && hasOnlyMovedInReach())) {
-      return voter.equals(quorum.leaderName())
-          ? "is the leader"
-          : quorum.stale().contains(voter) ? "is up, and still acts as leader" : "is up";
-    }
-    Absence absence = absence(voter);
-    Optional<FactReason> cause =
-        absence == Absence.STOPPED ? cluster.diagnosis().ofNode(voter) : Optional.empty();
-    return absence.state + cause.map(reason -> ": " + reason.clause(words)).orElse("");
-  }
+  // ---- The machines
 
-  /** If no two voters are connected, the one that counts as reachable may be the one at fault. */
-  private boolean hasOnlyMovedInReach() {
-    return !moved.isEmpty() && moved.containsAll(quorum.reach());
-  }
-
-  private Absence absence(String voter) {
-    if (quorum.up().contains(voter)) {
-      return Absence.CUT_OFF;
-    } else if (!view.names().contains(voter)
-        || !view.holdsMember(voter)
-        || view.liveMembers().contains(voter)
-        || repair.hasLostData(voter)) {
-      return Absence.EMPTY;
+  private void describeMachines(ExplanationText text) {
+    for (QuorumMember.Voter voter : group.votes()) {
+      states(voter).forEach(state -> text.now(voter.machine() + " " + state));
     }
-    SimMachine machine = cluster.infrastructure().machine(voter);
-    if (!machine.powered()) {
-      return Absence.OFF;
-    }
-    if (machine.processes().stream().anyMatch(SimProcess::paused)) {
-      return Absence.PAUSED;
-    } else if (repair.isDetached(voter)) {
-      return Absence.DETACHED;
-    }
-    return repair.isLocked(voter) ? Absence.LOCKED : Absence.STOPPED;
-  }
-
-  /** Returns the faults that bring the missing voters back; empty if none can return. */
-  private Optional<String> revival() {
-    var faults = new ArrayList<String>();
-    for (String fault : List.of("restart", "resume", Absence.DETACHED.fault)) {
-      List<String> nodes =
-          missing.stream().filter(one -> absence(one).fault.equals(fault)).toList();
-      if (!nodes.isEmpty()) {
-        faults.add(fault + " " + String.join(" ", nodes));
+    for (String name : cluster.view().names()) {
+      if (!group.voters().contains(name)) {
+        otherCluster(name).ifPresent(state -> text.now(name + " " + state));
+        if (group.isReached()) {
+          planner.absencesOfNode(name, group).forEach(one -> text.now(name + " " + one.state()));
+        }
       }
     }
-    List<String> locked = missing.stream().filter(this::needsUnlock).toList();
-    if (!locked.isEmpty()) {
-      faults.add(Absence.LOCKED.fault + " " + Prose.list(locked));
-    }
-    if (!moved.isEmpty()) {
-      faults.add("give %s the old address back (see explain nodes)".formatted(Prose.list(moved)));
-    }
-    if (!hasOnlyMovedInReach()
-        && missing.stream().anyMatch(one -> quorum.up().contains(one) && !moved.contains(one))) {
-      faults.add("heal the network");
-    }
-    return faults.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", faults));
   }
 
-  private boolean needsUnlock(String voter) {
-    return switch (absence(voter)) {
-      case LOCKED, DETACHED -> true;
-      case OFF, STOPPED -> repair.startsLocked(voter);
-      case PAUSED -> repair.isLocked(voter);
-      case CUT_OFF, EMPTY -> false;
-    };
-  }
-
-  private void explainLost(ExplanationText text) {
-    List<String> withData = machines.stream().filter(one -> !isEmpty(one)).toList();
-    String lastResort =
-        withData.isEmpty()
-            ? "restore a backup"
-            : withData.stream().anyMatch(one -> repair.insteadOfForce(one).isEmpty())
-                ? "force a new cluster on one that has it"
-                : "keep that data, and see below";
-    String remedy =
-        withData.size() >= quorum.need()
-            ? "%s; with %d more, the quorum is back, and no committed write is lost"
-                .formatted(revival().orElseThrow(), quorum.need() - quorum.reach().size())
-            : "too few have their data for a quorum; " + lastResort;
-    text.conclude(new Conclusion("no write commits, and no leader can be elected", rule(), remedy));
-    if (quorum.up().size() >= quorum.need()) {
-      // Beside members that still run, a forced cluster would be a second one.
-      return;
+  private String withoutData(String name) {
+    if (Collections.frequency(group.voters(), name) > 1) {
+      return "has joined again, and its dead former member still counts as one more";
+    } else if (group.up().contains(name)) {
+      return "runs, but has no data directory";
     }
-    Optional<String> survivor =
-        quorum.up().stream()
-            .filter(node -> view.names().contains(node) && view.member(node).isPresent())
-            .max(Comparator.comparing(node -> view.member(node).orElseThrow().log().last()))
-            .or(() -> lockedSurvivor(withData));
-    if (survivor.isPresent()) {
-      addForce(survivor.get(), text);
-    } else {
-      addRestore(withData.isEmpty() ? "without a survivor" : "if none can return", text);
+    return otherCluster(name)
+        .map(other -> other + ", but still counts as a voter of this one")
+        .orElse("has no data of this cluster, so a restart does not help");
+  }
+
+  private List<String> states(QuorumMember.Voter voter) {
+    String name = voter.machine();
+    Optional<DataCopy> data = inventory.dataOf(group, voter);
+    if (data.isEmpty()) {
+      return List.of(withoutData(name));
     }
-  }
-
-  /** Returns a machine that has the data behind its unlock key, which a restore would erase. */
-  private Optional<String> lockedSurvivor(List<String> withData) {
-    return withData.stream()
-        .filter(repair::startsLocked)
-        .filter(one -> absence(one) != Absence.OFF || withData.size() < quorum.need())
-        .findFirst();
-  }
-
-  private void addForce(String survivor, ExplanationText text) {
-    if (quorum.voters().size() == 1) {
-      return;
+    var states = new ArrayList<String>();
+    if (name.equals(group.leaderName())) {
+      states.add("is the leader");
     }
-    List<String> gone =
-        missing.stream()
-            .filter(one -> !quorum.up().contains(one) && !one.equals(survivor))
-            .filter(one -> absence(one) != Absence.LOCKED)
-            .toList();
-    String condition =
-        gone.isEmpty()
-            ? "if no other member returns"
-            : "if %s %s gone for good".formatted(Prose.list(gone), gone.size() == 1 ? "is" : "are");
-    List<String> instead = repair.insteadOfForce(survivor);
-    if (instead.isEmpty()) {
-      repair.beforeForce().forEach(text::title);
-      addCommands(
-          "%s, force a new cluster on %s; it loses the writes that %2$s lacks:"
-              .formatted(condition, survivor),
-          repair.force(survivor),
-          text);
-    } else {
-      text.title("even %s, do not force a new cluster on %s:".formatted(condition, survivor));
-      instead.forEach(text::title);
+    planner.absences(data.get(), group).forEach(absence -> states.add(absence.state()));
+    states.removeIf(String::isEmpty);
+    if (states.isEmpty()) {
+      states.add(group.stale().contains(name) ? "is up, and still acts as leader" : "is up");
     }
+    return states;
   }
 
-  private boolean isEmpty(String voter) {
-    return missing.contains(voter) && absence(voter) == Absence.EMPTY;
-  }
-
-  /** The first machine is a manager, and the workers know its address. */
-  private void addRestore(String condition, ExplanationText text) {
-    String machine =
-        quorum.voters().stream()
-            .filter(view.names()::contains)
-            .findFirst()
-            .orElse(view.names().getFirst());
-    addCommands(
-        "%s, restore a backup on %s; it loses the writes since then:".formatted(condition, machine),
-        repair.restore(machine),
-        text);
-  }
-
-  private void explainReached(ExplanationText text) {
-    Optional<FactReason> obstacle = cluster.writeObstacle();
-    int spare = quorum.reach().size() - quorum.need();
-    if (quorum.rival().isPresent()) {
-      text.conclude(
-          new Conclusion(
-              "%s and %s both lead, and each commits writes that the other never sees"
-                  .formatted(quorum.leaderName(), quorum.rival().get().name()),
-              quorum.rival().get().group() == quorum.group()
-                  ? rule()
-                  : "a forced or restored cluster does not stop the members of the old one",
-              "copy the data of both sides, and switch off the side that you give up"));
-    } else if (obstacle.isPresent()) {
-      text.conclude(
-          new Conclusion(
-              "no write commits, because " + obstacle.get().clause(words),
-              "a write needs a leader, the disks of a quorum, and a server that responds",
-              obstacle.get().kind() == FactReason.Kind.NO_LEADER
-                  ? "wait for the election"
-                  : "repair that; the quorum is there, so do not force a new cluster"));
-    } else {
-      String margin =
-          spare == 0
-              ? "but one more failure ends the quorum"
-              : "and %d more may fail".formatted(spare);
-      String growth = quorum.voters().size() < TOLERANT_VOTERS ? "add voters" : "nothing";
-      String whole =
-          rejoined.isEmpty()
-              ? growth
-              : "demote and remove the former node of %s by its id, which docker node ls shows"
-                  .formatted(Prose.list(rejoined));
-      String remedy = revival().orElse(missing.isEmpty() ? whole : "replace the lost voters");
-      text.conclude(new Conclusion("writes commit, " + margin, rule(), remedy));
-      addReplacement(text);
+  /** Says so if a machine has a member that is none of the group's. */
+  private Optional<String> otherCluster(String name) {
+    Optional<Long> other =
+        inventory
+            .inUse(name)
+            .map(copy -> copy.version().group())
+            .filter(number -> number != group.group());
+    if (other.isEmpty()) {
+      return Optional.empty();
+    } else if (inventory.committing().stream().anyMatch(one -> one.group() == other.get())) {
+      return Optional.of("belongs to another cluster, which has a quorum");
     }
+    return Optional.of(
+        cluster.infrastructure().machine(name).powered()
+            ? "has the data of another cluster"
+            : "is off, with the data of another cluster");
   }
 
-  private void addReplacement(ExplanationText text) {
-    List<String> gone = missing.stream().filter(one -> !quorum.up().contains(one)).toList();
-    List<String> listed =
-        view.names().stream()
-            .filter(node -> gone.contains(node) || isRemoved(node))
-            .filter(node -> cluster.facts().node(node) != Facts.NodeState.NONE)
-            .toList();
-    int target = Math.max(TOLERANT_VOTERS, quorum.voters().size());
-    int added = target - quorum.voters().size() + gone.size();
-    String goal =
-        added == 0
-            ? "to remove the nodes of former members"
-            : gone.isEmpty()
-                ? "to have %d voters".formatted(target)
-                : "to replace %s, if gone for good".formatted(Prose.list(gone));
-    List<String> commands = repair.replace(gone, listed, added);
-    if (!commands.isEmpty()) {
-      text.title("%s, run on %s:".formatted(goal, quorum.leaderName()));
-      commands.forEach(text::detail);
+  // ---- The conclusion
+
+  private Optional<String> goals() {
+    List<String> goals = merged(plan.first().steps()).stream().map(RepairStep::goal).toList();
+    if (goals.size() > MAX_GOALS) {
+      return Optional.of("follow the steps below");
+    }
+    return goals.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", goals));
+  }
+
+  private Conclusion conclusion() {
+    boolean isKept = plan.kept().isPresent();
+    if (shown.isReached() && !(isKept && group.isReached())) {
+      return new Conclusion(
+          "the cluster on %s has begun empty, and lacks the earlier objects"
+              .formatted(Prose.list(shown.reach())),
+          "a member that starts without its data begins another cluster",
+          goals().orElse("see below"));
+    } else if (!group.isReached()) {
+      return new Conclusion(
+          "no write commits, and no leader can be elected",
+          rule(),
+          isKept
+              ? "%s; with %d more, the quorum is back, and none of its writes is lost"
+                  .formatted(goals().orElse(withoutCommand()), group.need() - group.reach().size())
+              : "too few have their data for a quorum; " + goals().orElse("see below"));
+    } else if (group.rival().isPresent()) {
+      boolean isOneGroup = group.rival().get().group() == group.group();
+      return new Conclusion(
+          "%s%s and %s both lead, and each commits writes that the other never sees"
+              .formatted(
+                  isOneGroup ? "" : "there are two clusters: ",
+                  group.leaderName(),
+                  group.rival().get().name()),
+          isOneGroup
+              ? rule()
+              : "a forced, restored or new cluster does not stop the members of the old one",
+          isOneGroup
+              ? "copy the data of both sides, and switch off the side that you give up"
+              : "keep the cluster of %s, which lacks no more writes than the other; %s"
+                  .formatted(group.leaderName(), goals().orElse(withoutCommand())));
+    }
+    return cluster
+        .writeObstacle()
+        .or(
+            () ->
+                group.leader().isEmpty()
+                    ? Optional.of(FactReason.Kind.NO_LEADER.of())
+                    : Optional.empty())
+        .map(this::despiteQuorum)
+        .orElseGet(this::ofWorkingGroup);
+  }
+
+  private Conclusion despiteQuorum(FactReason obstacle) {
+    return new Conclusion(
+        "no write commits, because " + obstacle.clause(words),
+        "a write needs a leader, the disks of a quorum, and a server that responds",
+        obstacle.kind() == FactReason.Kind.NO_LEADER
+            ? goals().orElse("wait for the election")
+            : goals().orElse("repair that, or wait if it is starting")
+                + "; the quorum is there, so do not force a new cluster");
+  }
+
+  private Conclusion ofWorkingGroup() {
+    int spare = group.reach().size() - group.need();
+    String margin =
+        spare == 0
+            ? "but one more failure ends the quorum"
+            : "and %d more may fail".formatted(spare);
+    String whole =
+        group.votes().size() < RepairGuide.TOLERANT_VOTERS
+            ? "add voters, for which no machine is free now"
+            : "nothing";
+    return new Conclusion(
+        "writes commit, " + margin,
+        rule(),
+        goals().orElse(group.reach().size() < group.votes().size() ? withoutCommand() : whole));
+  }
+
+  private static String withoutCommand() {
+    return "wait, or repair what is named above; if a machine does not recover, switch it off, and"
+        + " ask again";
+  }
+
+  // ---- The steps
+
+  /** Adds the steps to another explanation, unless they only add voters to a healthy cluster. */
+  void addRepair(ExplanationText text) {
+    if (!group.isReached()
+        || plan.first().steps().stream().anyMatch(step -> step.kind() != RepairStep.Kind.GROWTH)) {
+      addSteps(text);
     }
   }
 
-  /** Returns whether a machine is off, and still has the member that a forced start has removed. */
-  private boolean isRemoved(String node) {
-    return view.holdsMember(node)
-        && !quorum.voters().contains(node)
-        && !cluster.infrastructure().machine(node).powered();
+  private void addSteps(ExplanationText text) {
+    add(plan.first(), text);
+    if (!plan.ifGone().steps().isEmpty() || !newNotes().isEmpty()) {
+      text.title(
+          "if %s %s gone for good:"
+              .formatted(String.join(", ", plan.gone()), plan.gone().size() == 1 ? "is" : "are"));
+      add(new RepairWay(newNotes(), plan.ifGone().steps()), text);
+    }
+    if (!plan.first().steps().isEmpty() || !plan.ifGone().steps().isEmpty()) {
+      text.title("then wait a minute, and explain quorum again");
+    }
   }
 
-  private static void addCommands(String heading, List<String> commands, ExplanationText text) {
-    if (!commands.isEmpty()) {
-      text.title(heading);
-      commands.forEach(text::detail);
-      text.title("then explain quorum again, for the way back to three voters");
+  private List<String> newNotes() {
+    return plan.ifGone().notes().stream()
+        .filter(note -> !plan.first().notes().contains(note))
+        .toList();
+  }
+
+  private static void add(RepairWay way, ExplanationText text) {
+    way.notes().forEach(note -> text.title("      note: " + note));
+    for (RepairStep step : merged(way.steps())) {
+      text.title(
+          step.kind() == RepairStep.Kind.START
+              ? "to %s, type:".formatted(step.goal())
+              : "to %s, type on %s:".formatted(step.goal(), step.machine()));
+      step.lines().forEach(text::detail);
     }
+  }
+
+  /** Joins each run of starts into one step. */
+  private static List<RepairStep> merged(List<RepairStep> steps) {
+    var all = new ArrayList<RepairStep>();
+    var starts = new ArrayList<RepairStep>();
+    for (RepairStep step : steps) {
+      if (step.kind() != RepairStep.Kind.START) {
+        starts.clear();
+        all.add(step);
+        continue;
+      } else if (!starts.isEmpty()) {
+        all.removeLast();
+      }
+      starts.add(step);
+      all.add(
+          new RepairStep(
+              RepairStep.Kind.START,
+              "start " + Prose.list(starts.stream().map(RepairStep::machine).toList()),
+              step.machine(),
+              starts.stream().flatMap(one -> one.lines().stream()).toList()));
+    }
+    return all;
   }
 }

@@ -7,9 +7,13 @@ import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
+import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.text.NaturalOrder;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,29 +22,42 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * Keeps the {@link Quorum} of a world up to date for an observer, which passes its events on. It
- * remembers the voters of members that have stopped, as their disks do.
+ * Keeps the {@link RaftGroupTable} of a world up to date for an observer, which passes its events
+ * on. It remembers the voters of members that have stopped, as their disks do.
  */
 public final class QuorumTracker {
   /** Raft adds a joining manager before its member starts; for this long it counts as up. */
   private static final long JOIN_NANOS = 5_000_000_000L;
 
+  /** How many members are remembered after their machines have lost them. */
+  private static final int MAX_LOST = 200;
+
   private final ClusterView look;
+
+  /** The latest member of each machine. */
   private final Map<String, Seen> seen = new LinkedHashMap<>();
-  private final Map<MemberId, String> hosts = new TreeMap<>();
+
+  /** The members before those, oldest first. A machine may return to one, as from a wrong path. */
+  private final List<Seen> earlier = new ArrayList<>();
 
   /** Machines whose member has started, but has not taken its first step. */
   private final Set<String> starting = new TreeSet<>();
 
-  /** Voters that have never run, and until when each counts as up. */
-  private final Map<Member, Long> joining = new TreeMap<>();
+  /** Voters that have never run. */
+  private final Map<Member, Joining> joining = new TreeMap<>();
 
   private List<String> live = List.of();
+  private List<Seen> kept = List.of();
+  private RaftGroupTable groups = new RaftGroupTable(List.of(), this::connected);
   private Quorum quorum = Quorum.NONE;
 
+  private record Joining(String group, long untilNanos) {}
+
   private record Seen(
+      String node,
       MemberId id,
       String group,
       boolean leads,
@@ -50,8 +67,12 @@ public final class QuorumTracker {
     boolean describes(String itsGroup, RaftNode raft) {
       return term == raft.term()
           && leads == (raft.role() == Effect.Role.LEADER)
-          && group.equals(itsGroup)
+          && is(itsGroup, raft.id())
           && Objects.equals(configuration, raft.configuration());
+    }
+
+    boolean is(String itsGroup, MemberId itsId) {
+      return id.equals(itsId) && group.equals(itsGroup);
     }
   }
 
@@ -64,7 +85,12 @@ public final class QuorumTracker {
     update();
   }
 
-  /** Returns the quorum as of the last event. */
+  /** Returns all groups as of the last event. */
+  public RaftGroupTable groups() {
+    return groups;
+  }
+
+  /** Returns the quorum of the group that is shown, as of the last event. */
   public Quorum quorum() {
     return quorum;
   }
@@ -85,10 +111,9 @@ public final class QuorumTracker {
       remember(step.node(), group, step.raft());
       if (before != null && before.leads() && before.group().equals(group)) {
         step.raft().configuration().voters().stream()
-            .filter(
-                voter ->
-                    !before.configuration().votes(voter.id()) && !hosts.containsKey(voter.id()))
-            .forEach(voter -> joining.put(voter, step.timeNanos() + JOIN_NANOS));
+            .filter(voter -> !before.configuration().votes(voter.id()) && !hasRun(voter.id()))
+            .forEach(
+                voter -> joining.put(voter, new Joining(group, step.timeNanos() + JOIN_NANOS)));
       }
     }
     if (!joining.isEmpty()) {
@@ -97,79 +122,108 @@ public final class QuorumTracker {
               .entrySet()
               .removeIf(
                   voter ->
-                      hosts.containsKey(voter.getKey().id())
-                          || voter.getValue() <= step.timeNanos());
+                      hasRun(voter.getKey().id())
+                          || voter.getValue().untilNanos() <= step.timeNanos());
     }
     return changed && update();
   }
 
+  private boolean hasRun(MemberId id) {
+    return Stream.concat(seen.values().stream(), earlier.stream())
+        .anyMatch(one -> one.id().equals(id));
+  }
+
   private void remember(String node, String group, RaftNode raft) {
-    hosts.put(raft.id(), node);
-    seen.put(
-        node,
-        new Seen(
-            raft.id(),
-            group,
-            raft.role() == Effect.Role.LEADER,
-            raft.term(),
-            raft.configuration(),
-            raft.log().last()));
+    Seen before =
+        seen.put(
+            node,
+            new Seen(
+                node,
+                raft.id(),
+                group,
+                raft.role() == Effect.Role.LEADER,
+                raft.term(),
+                raft.configuration(),
+                raft.log().last()));
+    if (before != null && !before.is(group, raft.id())) {
+      earlier.removeIf(one -> one.is(group, raft.id()));
+      earlier.add(before);
+      earlier.subList(0, Math.max(0, earlier.size() - MAX_LOST)).clear();
+    }
   }
 
   /** Looks for members that have stopped without a change of their machine, as after a demotion. */
   public boolean poll() {
-    boolean same = live.equals(liveMembers()) && seen.keySet().stream().allMatch(look::holdsMember);
+    boolean same = live.equals(look.liveMembers()) && kept.stream().allMatch(this::isKept);
     return !same && update();
   }
 
   /** Reads machines and links again, and returns whether the quorum has changed. */
   public boolean update() {
-    seen.keySet().removeIf(node -> !look.holdsMember(node) && !look.hasMember(node));
-    live = liveMembers();
-    var members = new TreeMap<String, Quorum.Member>(NaturalOrder.INSTANCE);
-    seen.forEach(
-        (node, member) -> {
-          boolean up =
-              live.contains(node)
-                  && !starting.contains(node)
-                  && look.member(node).map(RaftNode::id).equals(Optional.of(member.id()));
-          List<String> voters =
-              member.configuration().voters().stream()
-                  .map(this::host)
-                  .sorted(NaturalOrder.INSTANCE)
-                  .toList();
-          members.put(
-              node,
-              new Quorum.Member(
-                  node,
-                  number(member.group()),
-                  up,
-                  member.leads(),
-                  member.term(),
-                  member.last(),
-                  voters,
-                  look.quorum(voters.size())));
-        });
-    members.keySet().removeIf(look::isOutsider);
-    for (Member voter : joining.keySet()) {
-      members.put(
-          host(voter),
-          new Quorum.Member(
-              host(voter), quorum.group(), true, false, 0, LogPosition.ORIGIN, List.of(), 1));
-    }
+    live = look.liveMembers();
+    List<Seen> all = Stream.concat(seen.values().stream(), earlier.stream()).toList();
+    kept = all.stream().filter(this::isKept).toList();
+    var members = new ArrayList<QuorumMember>();
+    all.forEach(member -> members.add(describe(member)));
+    joining.forEach(
+        (voter, join) ->
+            members.add(
+                new QuorumMember(
+                    host(voter, join.group()),
+                    voter.id(),
+                    QuorumMember.number(join.group()),
+                    QuorumMember.State.UP,
+                    false,
+                    0,
+                    LogPosition.ORIGIN,
+                    List.of(),
+                    1)));
+    members.sort(Comparator.comparing(QuorumMember::name, NaturalOrder.INSTANCE));
+    groups = new RaftGroupTable(members, this::connected, this::standing);
     Quorum before = quorum;
-    quorum = Quorum.of(List.copyOf(members.values()), this::connected);
+    boolean hasManager =
+        seen.keySet().stream().anyMatch(node -> look.holdsMember(node) || look.hasMember(node));
+    quorum = hasManager ? groups.shown() : Quorum.NONE;
     return !quorum.equals(before);
   }
 
-  private List<String> liveMembers() {
-    List<String> all = look.liveMembers();
-    for (int i = 0; i < all.size(); i++) {
-      if (look.isOutsider(all.get(i))) {
-        return all.stream().filter(node -> !look.isOutsider(node)).toList();
-      }
+  private boolean isKept(Seen member) {
+    return look.keeps(member.node(), member.group(), member.id());
+  }
+
+  private QuorumMember describe(Seen member) {
+    String node = member.node();
+    boolean up =
+        live.contains(node)
+            && !starting.contains(node)
+            && member.equals(seen.get(node))
+            && look.member(node).map(RaftNode::id).equals(Optional.of(member.id()));
+    List<QuorumMember.Voter> voters =
+        member.configuration().voters().stream()
+            .map(voter -> new QuorumMember.Voter(voter.id(), host(voter, member.group())))
+            .sorted(Comparator.comparing(QuorumMember.Voter::machine, NaturalOrder.INSTANCE))
+            .toList();
+    QuorumMember.State down =
+        kept.contains(member) ? QuorumMember.State.STOPPED : QuorumMember.State.LOST;
+    return new QuorumMember(
+        node,
+        member.id(),
+        QuorumMember.number(member.group()),
+        up ? QuorumMember.State.UP : down,
+        member.leads(),
+        member.term(),
+        member.last(),
+        voters,
+        look.quorum(voters.size()));
+  }
+
+  private RaftGroupTable.Standing standing(String node) {
+    if (!look.isOutsider(node)) {
+      return RaftGroupTable.Standing.REGULAR;
     }
-    return all;
+    return look.servesClients(node)
+        ? RaftGroupTable.Standing.OUTSIDER
+        : RaftGroupTable.Standing.UNUSED;
   }
 
   /** A joining manager may have advertised an address instead of its name. */
@@ -177,14 +231,12 @@ public final class QuorumTracker {
     return !seen.containsKey(one) || !seen.containsKey(other) || look.connected(one, other);
   }
 
-  private String host(Member member) {
-    return hosts.getOrDefault(member.id(), member.address().replaceFirst(":[0-9]+$", ""));
-  }
-
-  /**
-   * Returns the number at the end of a Raft group's name; a forced new cluster has a higher one.
-   */
-  public static long number(String group) {
-    return Long.parseLong(group.substring(group.lastIndexOf(' ') + 1));
+  /** A restored member has the id of its original, which may be on another machine. */
+  private String host(Member member, String group) {
+    return Stream.concat(seen.values().stream(), earlier.stream())
+        .filter(one -> one.is(group, member.id()))
+        .map(Seen::node)
+        .findFirst()
+        .orElseGet(() -> member.address().replaceFirst(":[0-9]+$", ""));
   }
 }

@@ -1,12 +1,28 @@
 package dev.swarmsim.simulator.cluster;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The directory in which an orchestrator keeps a machine's state. A copy of it is the fault {@code
  * backup}, and putting that back is the fault {@code restore}.
  */
 public interface StateDirectory {
+  /** How each of its files begins. Internal: not a supported API. */
+  String CONTENT = "swarmsim does not simulate the content of this file";
+
+  /** Returns the backup to which a copied file belongs. Internal: not a supported API. */
+  static Optional<String> backupIn(String content) {
+    Matcher copy =
+        Pattern.compile(CONTENT + "\\. It belongs to the backup ([\\w.-]+)\\.\n").matcher(content);
+    return copy.matches() ? Optional.of(copy.group(1)) : Optional.empty();
+  }
+
+  /** Notes that a backup exists only as long as its files do. Internal: not a supported API. */
+  default void keptInFiles(String backup) {}
+
   String path();
 
   /** Returns the names of its files, relative to it; none if the machine has no state. */

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.explain;
 
+import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
+import dev.swarmsim.simulator.repair.RepairGuide;
 import java.util.List;
 
 /**
@@ -13,36 +15,6 @@ public interface QuorumRepair {
   /** Returns whether a machine that is meant to run a member has lost that member's log. */
   default boolean hasLostData(String node) {
     return false;
-  }
-
-  /** Returns whether a member waits for its unlock key. */
-  default boolean isLocked(String node) {
-    return false;
-  }
-
-  /** Returns whether a forced start has failed, so that its daemon must restart to be unlocked. */
-  default boolean isDetached(String node) {
-    return false;
-  }
-
-  /** Returns whether a member has lost the address at which its peers call it. */
-  default boolean hasMoved(String node) {
-    return false;
-  }
-
-  /** Returns whether a member is locked whenever it starts. */
-  default boolean startsLocked(String node) {
-    return false;
-  }
-
-  /** Returns what to rule out before a real cluster is forced, since its copy does not show it. */
-  default List<String> beforeForce() {
-    return List.of();
-  }
-
-  /** Returns why a member cannot be forced, and what helps instead; empty if it can. */
-  default List<String> insteadOfForce(String survivor) {
-    return List.of();
   }
 
   /** Makes a running member the only voter of a new cluster, which keeps its data. */
@@ -64,5 +36,13 @@ public interface QuorumRepair {
    */
   default List<String> replace(List<String> voters, List<String> nodes, int added) {
     return List.of();
+  }
+
+  /**
+   * Returns what the advice is made from. By default it knows only the members, and the commands
+   * above. Internal: not a supported API.
+   */
+  default RepairGuide guide(RaftGroupTable groups) {
+    return new PlainRepairGuide(this, groups);
   }
 }

@@ -19,6 +19,14 @@ public interface Reasons {
    */
   void explain(String subject, ExplanationText text);
 
+  /**
+   * Returns whether the steps of {@code explain quorum} follow the explanation of a subject.
+   * Internal: not a supported API.
+   */
+  default boolean isAboutQuorum(String subject) {
+    return false;
+  }
+
   /** Returns what keeps a voter from replying to a candidate now, as a clause. */
   default Optional<String> obstacle(String candidate, String voter) {
     return Optional.empty();

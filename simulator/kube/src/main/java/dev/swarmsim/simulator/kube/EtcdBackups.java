@@ -57,14 +57,7 @@ record EtcdBackups(KubeSoftware cluster) {
               .etcd()
               .snapshots()
               .find(name)
-              .or(
-                  () ->
-                      cluster
-                          .etcd()
-                          .pod(machine)
-                          .files()
-                          .flatMap(files -> files.database(name))
-                          .map(EtcdFiles.Database::copy))
+              .or(() -> cluster.etcd().pod(machine).database(name).map(EtcdFiles.Database::copy))
               .orElseThrow(() -> missing(name));
       KubeNode node = cluster.node(machine);
       EtcdPod pod = node.etcdPod();

@@ -555,7 +555,7 @@ public final class KubeSoftware implements MachineSoftware {
 
   /** Returns whether the members of etcd on two machines could exchange messages. */
   public boolean connected(String one, String other) {
-    return etcd.links().reaches(one, other) && etcd.links().reaches(other, one);
+    return etcd.links().connects(one, other);
   }
 
   /**

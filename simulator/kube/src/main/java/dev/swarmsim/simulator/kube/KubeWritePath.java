@@ -1,10 +1,12 @@
 package dev.swarmsim.simulator.kube;
 
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.WritePath;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
+import dev.swarmsim.simulator.kube.plane.StoreHistory;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.net.PacketFilters;
 import java.util.List;
@@ -24,9 +26,12 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
 
   @Override
   public List<String> liveMembers() {
-    return cluster.liveMembers().stream()
-        .filter(name -> cluster.node(name).etcd().orElseThrow().isFindable())
-        .toList();
+    return cluster.liveMembers();
+  }
+
+  @Override
+  public long group(String node) {
+    return cluster.node(node).etcd().orElseThrow().group().history().number();
   }
 
   @Override
@@ -70,8 +75,16 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
     // A restarted process takes a few seconds until it listens.
     return cluster.node(node).isLive(KubeNode.API_SERVER)
         && cluster.node(node).apiServer().filter(server -> !server.forbidsAdmin()).isPresent()
+        && hasDefaultNamespace(node)
         && cluster.reachesApi(PacketFilters.OUTSIDE, node)
         && cluster.node(node).etcdPod().certificates().areValid();
+  }
+
+  /** In an etcd that began empty, that is missing until an API server starts. */
+  private boolean hasDefaultNamespace(String node) {
+    StoreHistory history = cluster.node(node).etcd().orElseThrow().group().history();
+    return !history.beganEmpty()
+        || history.committed().objects().find(ApiKind.NAMESPACE, "", "default").isPresent();
   }
 
   @Override

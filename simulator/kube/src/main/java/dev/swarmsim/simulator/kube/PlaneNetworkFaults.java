@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube;
 
+import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
@@ -19,6 +20,9 @@ import java.util.TreeSet;
 
 /** Applies firewalls, MTUs and new addresses, and decides which connections they stop. */
 final class PlaneNetworkFaults implements ConnectionFilter {
+  /** {@code rafthttp}'s {@code ConnReadTimeout}, after which a member gives up a silent stream. */
+  private static final long STREAM_TIMEOUT_NANOS = 5 * Times.SECOND;
+
   private final KubeSoftware cluster;
   private final Infrastructure infrastructure;
   private final PacketFilters filters;
@@ -34,6 +38,22 @@ final class PlaneNetworkFaults implements ConnectionFilter {
 
   void firewall(SiteFault.Firewall fault, Injection injection) {
     new FilterInjector(infrastructure).firewall(fault, injection, this::exposedToFirewall);
+    if (fault.port() == MessagePort.ETCD) {
+      infrastructure.queue().after(STREAM_TIMEOUT_NANOS, this::endSilentStreams);
+    }
+  }
+
+  /** Otherwise a member would keep writing to a closed port, while its peer's connection works. */
+  private void endSilentStreams() {
+    for (String from : cluster.etcdMachines()) {
+      for (String to : cluster.etcdMachines()) {
+        if (!from.equals(to)
+            && filters.firewall(from, to, MessagePort.ETCD).isPresent()
+            && filters.firewall(to, from, MessagePort.ETCD).isEmpty()) {
+          infrastructure.network().reset(from, to);
+        }
+      }
+    }
   }
 
   void mtu(SiteFault.Mtu fault, Injection injection) {

@@ -8,9 +8,9 @@ import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.NodeStates;
-import dev.swarmsim.simulator.cluster.QuorumTracker;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Comparator;
@@ -36,7 +36,7 @@ final class DiagramMembers {
     static Status of(String group, RaftNode raft) {
       return new Status(
           group,
-          group.isEmpty() ? 0 : QuorumTracker.number(group),
+          group.isEmpty() ? 0 : QuorumMember.number(group),
           raft.role(),
           raft.term(),
           raft.votedFor(),
@@ -203,8 +203,8 @@ final class DiagramMembers {
             .put("reach", quorum.reach())
             .put("writable", quorum.isReached())
             .put("leader", quorum.leaderName())
-            .put("term", quorum.leader().map(Quorum.Member::term).orElse(0L))
-            .put("rival", quorum.rival().map(Quorum.Member::name).orElse(""))
+            .put("term", quorum.leader().map(QuorumMember::term).orElse(0L))
+            .put("rival", quorum.rival().map(QuorumMember::name).orElse(""))
             .put(
                 "rivalIsOtherGroup",
                 quorum.rival().filter(rival -> rival.group() != quorum.group()).isPresent())

@@ -1,8 +1,10 @@
 // "Try to break it", and then repair it: one thing to try at a time, with a button that does it.
-/** @import {Frame, Machine} from "../model/types.js" */
+/** @import {Frame} from "../model/types.js" */
 /** @import {LivePage} from "./live-page.js" */
+/** @import {RepairStep, RepairWay} from "./repair-advice.js" */
 import {html, setText} from "../ui/dom.js";
-import {SECOND, plural} from "../ui/format.js";
+import {SECOND, capital, plural} from "../ui/format.js";
+import {RepairAdvice, mainStep} from "./repair-advice.js";
 
 /** @typedef {[text: string, label?: string, run?: () => unknown, otherLabel?: string, runOther?: () => unknown]} Offer */
 
@@ -12,22 +14,18 @@ import {SECOND, plural} from "../ui/format.js";
  * @typedef {{isDone: (frame: Frame) => boolean, offer: (frame: Frame) => Offer | false}} Step
  */
 
-/** The fewest voters that survive a failure. */
-const TOLERANT = 3;
-
 /** @type {(page: LivePage, fault: string, name: string) => unknown} */
 const inject = (page, fault, name) => page.step(`{${fault}: ${/^[a-z][\w.-]*$/i.test(name) ? name : JSON.stringify(name)}}`);
 
 /**
- * Runs lines in the shell of a machine, each as if it were typed, until one fails.
+ * Runs lines in the shells of their machines, each as if it were typed, until one fails.
  *
  * @param {LivePage} page
- * @param {string} node
- * @param {string[]} lines
+ * @param {Pick<RepairStep, "machine" | "lines">[]} steps
  */
-async function type(page, node, lines) {
+async function type(page, steps) {
   let world;
-  for (const line of lines) {
+  for (const [node, line] of steps.flatMap(({machine, lines}) => lines.map(text => [machine, text]))) {
     if (world && (page.state.world !== world || !page.player.following)) return;
     page.panels.open("terminal");
     const {ok, text} = await page.terminal.type(line, node);
@@ -37,40 +35,38 @@ async function type(page, node, lines) {
 }
 
 /**
- * Returns the button that brings one missing voter back; empty if there is none.
- *
- * @param {LivePage} page
- * @param {Frame} frame
- * @returns {[label?: string, run?: () => unknown]}
- */
-function revival(page, {quorum, machines}) {
-  const missing = machines.filter(({name}) => quorum?.voters.includes(name) && !quorum.reach.includes(name));
-  const stopped = missing.find(({state, member}) => member && state !== "up");
-  if (stopped?.state === "paused") return [`Resume ${stopped.name}`, () => inject(page, "resume", stopped.name)];
-  if (stopped) return [`Restart ${stopped.name}`, () => inject(page, "restart", stopped.name)];
-  return missing.length && machines.some(({cut}) => cut.length) ? ["Heal the network", () => inject(page, "heal", "all")] : [];
-}
-
-/**
  * Returns the steps from a lost quorum back to fault tolerance. They are offered again after each loss.
  *
  * @param {LivePage} page
  * @returns {{running: Step, why: Step, regain: Step, tolerate: Step}}
  */
 function repairOf(page) {
+  const advice = new RepairAdvice(page);
   let lostAt = Infinity, explained = false, busy = "";
-  /** @type {(text: string, node: string, lines: string[]) => Promise<void>} */
-  const work = async (text, node, lines) => {
+  /** @type {(text: string, steps: Pick<RepairStep, "machine" | "lines">[]) => Promise<void>} */
+  const work = async (text, steps) => {
     busy = text;
     try {
-      await type(page, node, lines);
+      await type(page, steps);
     } finally {
       busy = "";
+      advice.forget();
       page.player.draw();
     }
   };
-  /** @type {(a: Machine, b: Machine) => number} */
-  const newestFirst = ({member: a}, {member: b}) => (b?.terms.at(-1)?.[1] ?? 0) - (a?.terms.at(-1)?.[1] ?? 0) || (b?.last ?? 0) - (a?.last ?? 0);
+  /** @type {(way: RepairWay) => () => Promise<void>} */
+  const follow = ({notes, steps}) => () => work([`The terminal shows how to ${mainStep(steps).goal}.`, ...notes.slice(0, 1).map(note => `Note: ${note}.`)].join(" "), steps);
+  /**
+   * Machines start one at a time, so that the effect of each can be seen.
+   *
+   * @type {(way: RepairWay) => [label?: string, run?: () => unknown]}
+   */
+  const button = way => {
+    const [first] = way.steps;
+    if (!first) return [];
+    return first.kind === "start" && first.lines.length === 1
+      ? [capital(first.goal), () => page.step(first.lines[0])] : [capital(mainStep(way.steps).goal), follow(way)];
+  };
   const never = () => false;
   return {
     running: {isDone: never, offer: () => !!busy && [busy]},
@@ -78,21 +74,21 @@ function repairOf(page) {
       isDone: () => explained,
       offer: ({quorum, machines}) => quorum?.writable === false && ["Nothing can be changed. Why not, and what helps?", "Explain the quorum", () => {
         explained = true;
-        return work("", quorum.up[0] ?? machines[0].name, ["explain quorum"]);
+        return work("", [{machine: quorum.up[0] ?? machines[0].name, lines: ["explain quorum"]}]);
       }],
     },
     regain: {
       isDone: never,
       offer(frame) {
-        const {quorum, machines, words, orchestrator: {repair}} = frame;
+        const {quorum, machines, words} = frame;
         if (quorum?.writable !== false) return false;
-        const [label, run] = revival(page, frame), [survivor] = machines.filter(({name}) => quorum.up.includes(name)).sort(newestFirst);
-        // Beside members that still run, a forced cluster would be a second one.
-        const force = repair && survivor && quorum.up.length < quorum.need
-          && (() => work(`${survivor.name} forces a new cluster, in which it is the only ${words.voter}. The terminal shows how.`, survivor.name, repair.force(survivor)));
         const text = `Bring the quorum back. It needs ${plural(quorum.need - quorum.reach.length, `more ${words.voter}`)}.`;
-        if (survivor?.autolock) return [`${text} With autolock, a forced new cluster fails, and a restarted manager needs the unlock key.`, label, run];
-        return force ? [text, label, run, "Gone for good? Force a new cluster", force] : !!run && [text, label, run];
+        const plan = advice.of(frame);
+        if (!plan) return [text];
+        const [label, run] = button(plan.first), {steps} = plan.ifGone;
+        if (steps.length) return [text, label, run, `Gone for good? ${capital(mainStep(steps).goal)}`, follow(plan.ifGone)];
+        return machines.some(({autolock}) => autolock)
+          ? [`${text} With autolock, a forced new cluster fails, and a restarted manager needs the unlock key.`, label, run] : !!run && [text, label, run];
       },
     },
     tolerate: {
@@ -102,15 +98,14 @@ function repairOf(page) {
         return false;
       },
       offer(frame) {
-        const {quorum, machines, words, orchestrator: {repair}} = frame;
+        const {quorum, words} = frame;
         if (lostAt === Infinity || !quorum?.writable) return false;
         if (!canChange(frame)) return [`The quorum is back, but the ${words.cluster} does not work properly yet.`];
-        const text = "Changes work again, but one more failure would end that.", [label, run] = revival(page, frame);
-        if (run) return [text, label, run];
-        const lost = machines.filter(({removed, state}) => removed && state !== "up");
-        const lines = quorum.voters.length < TOLERANT && repair?.regrow(frame, lost, TOLERANT - quorum.voters.length) || [];
-        return lines.length > 0 && [text, "Get back to three",
-          () => work(`The lost ${words.manager}s are removed, and others take their place.`, quorum.leader, lines)];
+        const text = "Changes work again, but one more failure would end that.", plan = advice.of(frame);
+        if (!plan) return [text];
+        const way = plan.first.steps.length ? plan.first : plan.ifGone;
+        if (way.steps.some(({kind}) => kind === "growth")) return [text, "Get back to three", follow(way)];
+        return way.steps.length > 0 && [text, ...button(way)];
       },
     },
   };

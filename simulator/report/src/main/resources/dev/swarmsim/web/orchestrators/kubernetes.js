@@ -1,6 +1,6 @@
 // Kubernetes on the pages. A manager is a control plane, a workload a deployment or the like, and a unit a pod.
 /** @import {Machine, State} from "../model/types.js" */
-/** @import {Orchestrator, Program, Repair, Sentence} from "./types.js" */
+/** @import {Orchestrator, Program, Sentence} from "./types.js" */
 import {SECOND, clockText, plural} from "../ui/format.js";
 import {DOCKER} from "./docker.js";
 import {ETCD_TOOLS} from "./etcd-tools.js";
@@ -79,36 +79,6 @@ function controlTrouble(state) {
     ? ["tight", `No ${PROGRAMS[idle].name} holds the lease.`, `${effect} until one takes it over.`]
     : ["bad", `No ${PROGRAMS[idle].name} runs.`, `${effect}.`];
 }
-
-const MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
-const AWAIT_ETCD = "until etcdctl member list; do sleep 5; done";
-const AWAIT_API = "until kubectl get nodes; do sleep 5; done";
-
-/** @type {Repair} */
-const REPAIR = {
-  force: ({processes}) => !processes.some(({pod}) => pod) ? ["etcd --force-new-cluster", AWAIT_ETCD, "etcd --force-new-cluster=false", AWAIT_API] : [
-    "pki=/etc/kubernetes/pki/etcd; export ETCDCTL_CACERT=$pki/ca.crt ETCDCTL_CERT=$pki/server.crt ETCDCTL_KEY=$pki/server.key",
-    `sed -i '/^ *- etcd$/a\\    - --force-new-cluster' ${MANIFEST}`,
-    AWAIT_ETCD,
-    `sed -i /--force-new-cluster/d ${MANIFEST}`,
-    "while pgrep -a etcd | grep -q force-new-cluster; do sleep 2; done",
-    "systemctl restart kubelet",
-    AWAIT_API,
-  ],
-  regrow({machines}, lost, added) {
-    const spare = machines.filter(({manager, state, status}) => !manager && state === "up" && !status);
-    const joining = [...spare, ...lost].slice(0, added);
-    /** @type {(command: string, some: Machine[]) => string[]} */
-    const on = (command, some) => some.length ? [`${command} ${some.map(({name}) => name).join(" ")}`] : [];
-    return !joining.length ? [] : [
-      ...on("kubectl delete node", lost.filter(({status}) => status)),
-      ...on("replace", joining.filter(machine => lost.includes(machine))),
-      "key=$(kubeadm init phase upload-certs --upload-certs | tail -1)",
-      "join=$(kubeadm token create --print-join-command --certificate-key $key)",
-      ...joining.map(({name}) => `ssh ${name} $join`),
-    ];
-  },
-};
 
 /** @type {Orchestrator["outlook"]} */
 function outlook({state, evicted, patience, hasDisk}, {status, spared}, {mode, inferred}) {
@@ -210,7 +180,6 @@ export const KUBERNETES = {
   // A static pod is repaired on its own machine, so the terminal stays there.
   takesCommands: ({processes}) => processes.every(({name, state, pod}) => name !== "kube-apiserver" || state === "up" || pod),
   serverOf,
-  repair: REPAIR,
   workerState: ({status, cutOff, availability, units}) => !status ? units.length ? "not listed" : "spare" : cutOff ? "cut off"
     : status === "down" ? "NotReady" : availability !== "active" ? availability : "worker",
   strayName: (workload, slot) => [workload, slot].filter(Boolean).join("-"),

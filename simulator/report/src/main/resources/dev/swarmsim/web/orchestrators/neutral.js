@@ -44,7 +44,6 @@ export const NEUTRAL = {
   logsFailures: false,
   explainsRoles: true,
   addManager: null,
-  repair: null,
   takesCommands: () => true,
   serverOf: ({quorum}) => (quorum?.leader || quorum?.up[0]) ?? "",
   workerState: ({cutOff, status}) => cutOff ? "cut off" : status === "down" ? "marked down" : "running",

@@ -1,6 +1,6 @@
 // Docker Swarm on the pages.
 /** @import {Frame, State} from "../model/types.js" */
-/** @import {Orchestrator, Repair, Shell} from "./types.js" */
+/** @import {Orchestrator, Shell} from "./types.js" */
 import {DOCKER} from "./docker.js";
 import {NEUTRAL} from "./neutral.js";
 
@@ -34,17 +34,6 @@ async function addManager(frame, shell) {
   }
   return worker ? shell.run(manager, `node promote ${worker.name}`) : shell.notify("No worker is ready to be promoted. Start over with more machines.");
 }
-
-/** @type {Repair} */
-const REPAIR = {
-  force: () => ["docker swarm init --force-new-cluster"],
-  regrow({machines}, lost, added) {
-    const listed = lost.filter(({status}) => status).map(({name}) => name);
-    // A new leader lists each worker as unknown until it reports.
-    const workers = machines.filter(({manager, state, status}) => !manager && state === "up" && status && status !== "down").slice(0, added).map(({name}) => name);
-    return workers.length ? [...listed.length ? [`docker node rm --force ${listed.join(" ")}`] : [], `docker node promote ${workers.join(" ")}  # on a real Docker older than 26.1.4, restart their daemons first`] : [];
-  },
-};
 
 /** @type {Orchestrator} */
 export const SWARM = {
@@ -100,7 +89,6 @@ export const SWARM = {
   runsWorkloads: true,
   logsFailures: true,
   addManager,
-  repair: REPAIR,
   workerState: ({status, cutOff, availability}) => !status ? "no swarm" : cutOff ? "cut off"
     : availability !== "active" ? availability : status === "down" ? "marked down" : "worker",
   markedDown: machine => `The managers mark ${machine} as down`,

@@ -75,14 +75,6 @@
  * @typedef {{run: (machine: string, line: string) => Promise<{ok: boolean, text: string}>, notify: (text: string) => void}} Shell
  */
 
-/**
- * The repair after a quorum is lost for good, as lines for the shell of a manager.
- *
- * @typedef {object} Repair
- * @property {(survivor: Machine) => string[]} force makes it the only voter of a new cluster
- * @property {(state: State, lost: Machine[], added: number) => string[]} regrow removes the lost managers, and adds voters; empty if no machine can become one
- */
-
 /** @typedef {[tone: Tone, headline: string, detail: string]} Sentence */
 /** @typedef {[classes: string, sample: string, meaning: string]} LegendRow */
 
@@ -106,7 +98,6 @@
  * @property {boolean} logsFailures whether the problems of units are in the log's lines, and not in their rows
  * @property {boolean} explainsRoles whether the glossary's Raft roles describe a whole machine
  * @property {((frame: Frame, shell: Shell) => Promise<unknown>) | null} addManager null if the Raft group cannot grow
- * @property {Repair | null} repair null if its members can only be restarted
  * @property {(machine: Machine) => boolean} takesCommands given that the machine is up
  * @property {(state: State) => string} serverOf the manager that a command should go to; empty if none runs
  * @property {(machine: Machine) => string} workerState of a worker that is up

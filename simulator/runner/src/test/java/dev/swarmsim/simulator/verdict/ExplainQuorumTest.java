@@ -9,6 +9,8 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.explain.ExplanationText;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.repair.RepairStep;
+import dev.swarmsim.simulator.repair.RepairWay;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,11 +41,15 @@ final class ExplainQuorumTest {
   /** Runs lines on the first manager, and lets the cluster settle. */
   private String type(String lines) {
     String own = lines.replaceAll("\\bm(?=\\d)", stage.nodeName("m1").replace("1", ""));
-    var result =
-        stage.commands().type(stage.nodeName("m1"), own, TerminalLine.Listener.NONE).result();
-    assertTrue(stage.await(result, 600 * SECOND), own);
-    assertEquals(0, result.join().exitCode(), own + "\n" + result.join().output());
+    String output = run(stage.nodeName("m1"), own);
     stage.runTo(stage.nowNanos() + 40 * SECOND);
+    return output;
+  }
+
+  private String run(String machine, String lines) {
+    var result = stage.commands().type(machine, lines, TerminalLine.Listener.NONE).result();
+    assertTrue(stage.await(result, 600 * SECOND), lines);
+    assertEquals(0, result.join().exitCode(), lines + "\n" + result.join().output());
     return result.join().stdout();
   }
 
@@ -58,20 +64,29 @@ final class ExplainQuorumTest {
     }
   }
 
+  /** Types the first way. */
   private void followAdvice() {
-    List<String> lines = stage.explainer().of("quorum");
-    type(
-        String.join(
-            " &&\n",
-            lines.stream()
-                .filter(ExplanationText::isDetail)
-                .map(line -> line.replaceFirst("  #.*", ""))
-                .toList()));
+    follow(stage.explainer().repairPlan().first());
+  }
+
+  private void followAdviceForLostMachines() {
+    follow(stage.explainer().repairPlan().ifGone());
+  }
+
+  private void follow(RepairWay way) {
+    assertFalse(way.steps().isEmpty(), explain("quorum"));
+    String printed = String.join("\n", stage.explainer().of("quorum"));
+    for (RepairStep step : way.steps()) {
+      step.lines().forEach(line -> assertTrue(printed.contains(line), line));
+      step.lines().forEach(line -> run(step.machine(), line));
+    }
+    stage.runTo(stage.nowNanos() + 40 * SECOND);
   }
 
   private void assertTolerant() {
     assertSays("quorum: 3 of 3", "writes commit, and 1 more may fail");
-    assertTrue(explain("quorum").endsWith("to change: nothing"), explain("quorum"));
+    assertSays("to change: nothing");
+    assertEquals(List.of(), stage.explainer().repairPlan().first().steps());
   }
 
   @ParameterizedTest
@@ -79,37 +94,40 @@ final class ExplainQuorumTest {
   void commandsLeadFromALostQuorumToThreeVoters(String cluster) throws ScenarioException {
     form(cluster);
     type("crash m2 m3");
-    assertSays("no quorum: 1 of 3", "m2 has no power", "restart m2 m3", "new cluster on m1");
+    assertSays("no quorum: 1 of 3", "m2 has no power", "start m2, m3", "new cluster on m1");
 
-    followAdvice();
+    followAdviceForLostMachines();
     assertSays("quorum: 1 of 1", "one more failure ends the quorum");
-    followAdvice();
 
-    assertTolerant();
+    if (cluster.contains("spare") || cluster.equals(SWARM)) {
+      followAdvice();
+    }
+    if (!cluster.equals(SWARM)) {
+      followAdviceForLostMachines();
+    }
+    assertSays("quorum: 3 of 3", "writes commit, and 1 more may fail", "to change: nothing");
   }
 
   @Test
   void swarmWithAutolockIsNeverForced() throws ScenarioException {
     form(SWARM);
     type("docker swarm update --autolock; sleep 5; backup m1; crash m2 m3");
-    assertSays("restart m2 m3", "do not force a new cluster on m1", "while autolock was off");
+    assertSays("start m2, m3", "do not force a new cluster on m1", "while autolock was off");
     assertFalse(explain("quorum").contains("--force-new-cluster"));
 
     type("crash m1");
-    followAdvice();
-
-    assertTrue(type("docker info").contains("Swarm: locked"));
+    assertSays("if m1, m2, m3 are gone for good", "no way is known", "was made with autolock");
   }
 
   @Test
   void lockedManagersAreToldToUnlock() throws ScenarioException {
     form(SWARM);
     type("docker swarm update --autolock; sleep 5; crash m2 m3");
-    assertSays("restart m2 m3, and run docker swarm unlock on m2, m3");
-
+    assertSays("start m2, m3, and unlock m2, and unlock m3");
     type("restart m2 m3");
-
-    assertSays("m2 is locked", "to change: run docker swarm unlock on m2, m3; with 1 more");
+    assertSays("m2 is locked", "to change: unlock m2, and unlock m3; with 1 more");
+    followAdvice();
+    assertTolerant();
   }
 
   @ParameterizedTest
@@ -124,7 +142,8 @@ final class ExplainQuorumTest {
     type("docker swarm update --autolock; sleep 5; replace m2 m3");
     type(mishap);
 
-    assertSays("keep that data", "do not force a new cluster on m1", "decrypt its key file");
+    assertSays(
+        "erase none of these: m1:", "do not force a new cluster on m1", "decrypt its key file");
     assertFalse(stage.explainer().of("quorum").stream().anyMatch(ExplanationText::isDetail));
   }
 
@@ -134,7 +153,9 @@ final class ExplainQuorumTest {
     type("docker swarm update --autolock; sleep 5; crash m2 m3");
     type("docker swarm init --force-new-cluster || true");
 
-    assertSays("would erase", "systemctl restart docker on m1, and run docker swarm unlock on m1");
+    assertSays("would erase", "restart docker on m1");
+    followAdvice();
+    assertTolerant();
   }
 
   @ParameterizedTest
@@ -143,8 +164,10 @@ final class ExplainQuorumTest {
     form(SWARM);
     type("readdress %s --ip 10.9.0.8; crash m2".formatted(moved));
 
-    assertSays(moved + " runs, but its peers call its old address", healthy + " is up");
+    assertSays(moved + " has a new address, but its peers call the old one", healthy + " is up");
     assertFalse(explain("quorum").contains("heal the network"), explain("quorum"));
+    followAdvice();
+    assertTolerant();
   }
 
   @Test
@@ -152,11 +175,14 @@ final class ExplainQuorumTest {
     form(SWARM);
     type("replace m3");
     type("ssh m3 docker swarm join --token $(docker swarm join-token -q manager) m1");
-    assertSays("3 of 4", "m3 has joined again", "remove the former node of m3");
+    assertSays("3 of 4", "m3 has joined again", "remove the old node of m3");
 
     type("crash m3");
 
-    assertSays("no quorum: 2 of 4", "to change: restart m3; with 1 more", "if m3 is gone");
+    assertSays("no quorum: 2 of 4", "to change: start m3; with 1 more", "if m3 is gone");
+    followAdvice();
+    followAdvice();
+    assertTolerant();
   }
 
   @ParameterizedTest
@@ -164,9 +190,8 @@ final class ExplainQuorumTest {
   void commandsReplaceOneLostVoter(String cluster) throws ScenarioException {
     form(cluster);
     type("crash m3");
-    assertSays("quorum: 2 of 3", "to change: restart m3");
-
-    followAdvice();
+    assertSays("quorum: 2 of 3", "to change: start m3");
+    followAdviceForLostMachines();
 
     assertTolerant();
   }
@@ -176,9 +201,8 @@ final class ExplainQuorumTest {
   void commandsRestoreABackupWithoutASurvivor(String cluster) throws ScenarioException {
     form(cluster);
     type("backup m1; crash m2 m3; crash m1");
-    assertSays("no quorum: 0 of 3", "if none can return, restore a backup on m1");
-
-    followAdvice();
+    assertSays("no quorum: 0 of 3", "are gone for good", "restore the backup \"backup\"");
+    followAdviceForLostMachines();
 
     assertSays("quorum: 1 of 1", "writes commit");
   }
@@ -189,7 +213,7 @@ final class ExplainQuorumTest {
     form(cluster);
     type("isolate m2; isolate m3");
 
-    assertSays("runs, but is cut off", "to change: heal the network");
+    assertSays("m2 is cut off", "to change: heal the network");
     assertFalse(explain("quorum").contains("force"), explain("quorum"));
   }
 
@@ -210,7 +234,7 @@ final class ExplainQuorumTest {
 
     type("crash m2 m3");
 
-    assertTrue(explain("elections").contains("restart m2 m3; explain quorum"));
+    assertTrue(explain("elections").contains("start m2, m3; explain quorum"));
   }
 
   @ParameterizedTest
@@ -218,11 +242,75 @@ final class ExplainQuorumTest {
   void commandsReplaceAVoterThatHasLostItsDisk(String cluster) throws ScenarioException {
     form(cluster);
     type("replace m3");
-    assertSays("m3 has no data", "to change: replace the lost voters");
+    assertSays("m3 has no data", "let m3 join");
 
     followAdvice();
 
     assertTolerant();
+  }
+
+  @ParameterizedTest
+  @MethodSource("clusters")
+  void restoreIsNotOfferedWithoutABackup(String cluster) throws ScenarioException {
+    form(cluster);
+    type("crash m2 m3; crash m1");
+    assertSays("no way is known");
+    assertEquals(List.of(), stage.explainer().repairPlan().ifGone().steps());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    SWARM + ", docker service create -d --name late nginx, service late was created",
+    KUBERNETES + ", kubectl create configmap late, configmap late was created"
+  })
+  void writeThatABackupLacksIsNamedBeforeTheRestore(String cluster, String write, String loss)
+      throws ScenarioException {
+    form(cluster);
+    type("backup m1; " + write);
+    assertFalse(explain("quorum").contains(loss));
+    type("crash m2 m3; crash m1");
+    assertSays("lacks these acknowledged writes, which you must repeat: " + loss + "\n");
+  }
+
+  @Test
+  void twoSwarmsAreNamedAndTheOneThatIsGivenUpIsCopiedFirst() throws ScenarioException {
+    form(SWARM);
+    type("isolate m1; docker swarm init --force-new-cluster; echo x | docker config create new -");
+    run("m2", "echo x | docker config create a -; echo x | docker config create b -");
+    assertSays("there are two clusters", "config new was created", "copy the data of m1");
+    followAdvice();
+    followAdvice();
+    assertEquals("a\nb\n", type("docker config ls --format {{.Name}}"));
+    assertSays("quorum: 3 of 3", "some or all of them are in m1:/root/swarm.before");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "mv DIR/etcd.yaml /tmp | mv /tmp/etcd.yaml",
+        "rm DIR/etcd.yaml | kubeadm init phase etcd local",
+        "sed -i s/--client-ca-file/--client-ca/ DIR/kube-apiserver.yaml | control-plane apiserver",
+        "sed -i s#dir=/var/lib/etcd#dir=/var/lib/ectd# DIR/etcd.yaml | --data-dir=/var/lib/etcd#"
+      })
+  void bothExplanationsCorrectAManifestAndEraseNothing(String mistake, String command)
+      throws ScenarioException {
+    String text =
+        "{scenario: 1, name: s, cluster: {%s, static-pods: true, managers: 1, workers: 2}}"
+            .formatted(KUBERNETES);
+    stage = Orchestrators.open(Orchestrators.parser().read("s.yaml", text), RunSettings.DEFAULT, 0);
+    type("kubectl create configmap kept; " + mistake.replace("DIR", "/etc/kubernetes/manifests"));
+    stage.runTo(stage.nowNanos() + 120 * SECOND);
+    assertSays(command);
+    assertTrue(explain("etcd").contains(command), explain("etcd"));
+
+    while (!stage.explainer().repairPlan().first().steps().isEmpty()) {
+      RepairWay way = stage.explainer().repairPlan().first();
+      assertTrue(way.steps().stream().allMatch(step -> step.kind() == RepairStep.Kind.MILD));
+      assertTrue(stage.nowNanos() < 900 * SECOND, explain("quorum"));
+      follow(way);
+    }
+    type("kubectl get configmap kept && kubectl create configmap late");
   }
 
   @Test

@@ -38,6 +38,12 @@ public sealed interface SiteFault extends Fault {
             ValueFormats.text("[\\w.-]{1,63}", "a word such as monday"),
             "backup",
             "the name of the backup");
+    var source =
+        FaultKey.optional(
+            "name",
+            ValueFormats.text("[\\w./-]{1,255}", "a word such as monday, or a path"),
+            "backup",
+            "the name of the backup; on Kubernetes also the path of a snapshot on that machine");
     return List.of(
         FaultKind.of(
                 "firewall",
@@ -93,9 +99,9 @@ public sealed interface SiteFault extends Fault {
                 "copies a manager's /var/lib/docker/swarm, or the database of its etcd, to a place"
                     + " outside the cluster",
                 "{backup: m1, name: monday}"),
-        FaultKind.of("restore", Restore.class, v -> new Restore(v.get(machine), v.get(name)))
+        FaultKind.of("restore", Restore.class, v -> new Restore(v.get(machine), v.get(source)))
             .key(machine, Restore::target)
-            .key(name, Restore::name)
+            .key(source, Restore::name)
             .traits(PERMANENT)
             .needs(Capability.BACKUPS)
             .help(

@@ -44,7 +44,7 @@ import dev.swarmsim.simulator.swarm.clients.SwarmClients;
 import dev.swarmsim.simulator.swarm.diagram.SwarmDrawing;
 import dev.swarmsim.simulator.swarm.explain.SwarmDiagnosis;
 import dev.swarmsim.simulator.swarm.explain.SwarmReasons;
-import dev.swarmsim.simulator.swarm.explain.SwarmRepair;
+import dev.swarmsim.simulator.swarm.repair.SwarmRepair;
 import dev.swarmsim.simulator.world.Obstacles;
 import dev.swarmsim.simulator.world.QuietTime;
 import dev.swarmsim.simulator.world.SimWorld;
@@ -241,7 +241,7 @@ public final class SwarmCluster implements SimCluster {
         SwarmFile.of(setup.scenario())
             .filter(file -> ImportGap.mayHideAutolock(file.capture()))
             .isPresent();
-    return new SwarmRepair(facts, infrastructure(), new Troubles(world), mayAutolock);
+    return new SwarmRepair(world, facts, mayAutolock);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.swarm;
 
 import dev.swarmsim.simulator.cluster.StateDirectory;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.SwarmCopies;
 import dev.swarmsim.simulator.world.Troubles;
 import dev.swarmsim.simulator.world.manager.MemberOpener;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -19,11 +20,10 @@ record SwarmDirectory(SimWorld world, Machine machine) implements StateDirectory
           "docker-state.json",
           "state.json",
           "worker/tasks.db");
-  private static final String LOG = "raft/wal-v3-encrypted/0000000000000000-0000000000000000.wal";
 
   @Override
   public String path() {
-    return "/var/lib/docker/swarm";
+    return SwarmCopies.DIRECTORY;
   }
 
   @Override
@@ -36,12 +36,17 @@ record SwarmDirectory(SimWorld world, Machine machine) implements StateDirectory
 
   @Override
   public List<String> filesOfBackup() {
-    return Stream.concat(OF_WORKER.stream(), Stream.of(LOG)).toList();
+    return Stream.concat(OF_WORKER.stream(), Stream.of(SwarmCopies.LOG)).toList();
   }
 
   @Override
   public boolean isOutdated() {
     return new Troubles(world).isRestored(machine.hostname());
+  }
+
+  @Override
+  public void keptInFiles(String backup) {
+    SwarmCopies.keptInFiles(world, backup);
   }
 
   @Override

@@ -8,19 +8,24 @@ import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Snapshot;
 import dev.swarmsim.raft.storage.CorruptLogException;
 import dev.swarmsim.raft.storage.DiskException;
+import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.agent.AgentState;
 import dev.swarmsim.scheduler.model.Cluster;
+import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Peer;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.repair.DataVersion;
+import dev.swarmsim.simulator.repair.WriteJournal;
 import dev.swarmsim.simulator.world.manager.MemberOpener;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.Machines;
@@ -31,8 +36,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -87,6 +94,7 @@ final class Backups {
   private final Machines machines;
   private final RaftGroups groups;
   private final SortedMap<String, Copy> copies = new TreeMap<>();
+  private final Set<String> inFiles = new TreeSet<>();
   private final SortedMap<String, Restored> restoredOn = new TreeMap<>();
 
   Backups(Infrastructure infrastructure, Machines machines, RaftGroups groups) {
@@ -100,8 +108,21 @@ final class Backups {
     return Collections.unmodifiableSortedMap(restoredOn);
   }
 
-  boolean anyHasAutolock() {
-    return copies.values().stream().anyMatch(copy -> copy.node().hasAutolock());
+  void keptInFiles(String name) {
+    inFiles.add(name);
+  }
+
+  boolean anyInFiles() {
+    return !inFiles.isEmpty();
+  }
+
+  Optional<Copy> find(String name) {
+    return Optional.ofNullable(copies.get(name));
+  }
+
+  /** Returns the backups that lie outside the machines. */
+  List<Copy> named() {
+    return copies.values().stream().filter(copy -> !inFiles.contains(copy.name())).toList();
   }
 
   void backUp(String hostname, String name, Injection injection) {
@@ -206,7 +227,7 @@ final class Backups {
         .filter(why -> origin != machine && machine.ip().has(copy.ip()));
   }
 
-  private boolean isCurrent(Copy copy, Machine machine) {
+  boolean isCurrent(Copy copy, Machine machine) {
     return machines.at(copy.address()) == machine
         && copy.starts() == groups.starts(new MemberId(copy.node().raftId()));
   }
@@ -224,6 +245,9 @@ final class Backups {
                         : peer)
             .toList();
     String group = isCurrent(copy, machine) ? copy.node().group() : groups.restore(id);
+    if (!group.equals(copy.node().group())) {
+      groups.forked(group, copy.node().group(), copy.commit());
+    }
     machine.saved(Optional.of(copy.node().withMember(id.value(), group).withManagers(managers)));
     machine.commit().append(copy.commit());
     machine.commit().flush();
@@ -264,13 +288,35 @@ final class Backups {
             .toList());
   }
 
-  /** Notes the changes of a transaction for each backup that lacks it. */
-  void committed(StoreCommit commit) {
+  /** Notes the changes of a transaction in the journal, and for each backup that lacks it. */
+  void committed(String group, StoreCommit commit) {
+    var version = new DataVersion(QuorumMember.number(group), commit.index());
+    commit.events().forEach(event -> journal(event, version));
     for (Copy copy : copies.values()) {
       if (commit.index() > copy.commit()
           && commit.store().get(ObjectKind.CLUSTER, copy.node().clusterId()).isPresent()) {
         commit.events().forEach(event -> note(event, copy.later()));
       }
+    }
+  }
+
+  /** Nodes, tasks and Docker's own networks come and go without a user's write. */
+  private <T> void journal(StoreEvent<T> event, DataVersion version) {
+    T object = event.object();
+    if (event.kind() == ObjectKind.TASK
+        || object instanceof Node
+        || object instanceof Cluster
+        || (object instanceof Network network
+            && (network.getSpec().getIngress() || Networks.isPredefined(network)))) {
+      return;
+    }
+    String name = event.kind().noun() + " " + event.kind().name(object);
+    if (event.after().isEmpty()) {
+      groups.journal().wrote(version, name, WriteJournal.Verb.REMOVED);
+    } else if (event.before().isEmpty()) {
+      groups.journal().wrote(version, name, WriteJournal.Verb.CREATED);
+    } else if (!settings(event.before().get()).equals(settings(object))) {
+      groups.journal().wrote(version, name, WriteJournal.Verb.CHANGED);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.world;
 
+import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.VisitorPath;
@@ -47,6 +48,15 @@ public record SwarmView(SimWorld world) implements ClusterView {
   @Override
   public String group(String node) {
     return world.daemon(node).flatMap(Daemon::manager).orElseThrow().group();
+  }
+
+  @Override
+  public boolean keeps(String node, String group, MemberId id) {
+    return world
+        .machine(node)
+        .saved()
+        .filter(saved -> saved.raftId() == id.value() && saved.group().equals(group))
+        .isPresent();
   }
 
   @Override

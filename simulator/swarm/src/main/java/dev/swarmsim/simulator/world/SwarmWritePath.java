@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
 import dev.swarmsim.simulator.cluster.reason.WritePath;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.world.daemon.Daemon;
@@ -32,6 +33,11 @@ record SwarmWritePath(SimWorld world) implements WritePath {
   @Override
   public RaftNode member(String node) {
     return manager(node).raft();
+  }
+
+  @Override
+  public long group(String node) {
+    return QuorumMember.number(manager(node).group());
   }
 
   @Override

@@ -4,7 +4,6 @@ import dev.swarmsim.scheduler.Networks;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
@@ -106,19 +105,6 @@ public final class Troubles {
     return daemon.membership().error().map(Kind.NODE_FAILED.of(daemon.hostname())::quoting);
   }
 
-  /**
-   * Returns whether the swarm or any of its backups has autolock. Internal: not a supported API.
-   */
-  public boolean backupMayBeLocked() {
-    return world.backups().anyHasAutolock()
-        || world
-            .groups()
-            .latestStore()
-            .flatMap(Store::cluster)
-            .filter(cluster -> cluster.getSpec().getAutoLockManagers())
-            .isPresent();
-  }
-
   /** Returns whether a manager's log comes from an outdated copy. Internal: not a supported API. */
   public boolean isRestored(String node) {
     return world
@@ -137,11 +123,6 @@ public final class Troubles {
   /** Returns whether a forced cluster has failed on a node. Internal: not a supported API. */
   public boolean isDetached(String node) {
     return world.daemon(node).filter(daemon -> daemon.membership().isDetached()).isPresent();
-  }
-
-  /** Returns whether a Raft member has lost its address. Internal: not a supported API. */
-  public boolean hasMoved(String node) {
-    return world.names().contains(node) && world.machine(node).hasMoved();
   }
 
   /** Returns the managers that need the unlock key to start. Internal: not a supported API. */

@@ -18,7 +18,7 @@ import dev.swarmsim.simulator.time.VirtualClock;
 import dev.swarmsim.simulator.world.node.DaemonListener;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Publishes the events of a world to its trace, checks, observer and log. */
@@ -27,12 +27,13 @@ final class WorldEvents implements DaemonListener, InfrastructureListener {
 
   private final VirtualClock clock;
   private final Checks checks;
-  private final Consumer<StoreCommit> backups;
+  private final BiConsumer<String, StoreCommit> backups;
   private final RunLogWriter log;
   private long changes;
   private WorldObserver observer = new WorldObserver() {};
 
-  WorldEvents(Infrastructure infrastructure, Checks checks, Consumer<StoreCommit> backups) {
+  WorldEvents(
+      Infrastructure infrastructure, Checks checks, BiConsumer<String, StoreCommit> backups) {
     this.backups = backups;
     this.clock = infrastructure;
     this.trace = infrastructure.trace();
@@ -102,7 +103,7 @@ final class WorldEvents implements DaemonListener, InfrastructureListener {
     trace.record(commit.timeNanos(), commit.node(), "commits", commit.index());
     changes++;
     checks.committed(group, commit);
-    backups.accept(commit);
+    backups.accept(group, commit);
     observer.committed(commit);
     log.committed(commit.timeNanos(), commit.events(), commit.store());
   }

@@ -13,20 +13,24 @@ import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.simulator.cluster.KeptFacts;
 import dev.swarmsim.simulator.cluster.ReplicaCount;
 import dev.swarmsim.simulator.cluster.WorkloadSetup;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.RunningTasks;
 import dev.swarmsim.simulator.scenario.expression.Fact;
+import dev.swarmsim.simulator.time.WorldPart;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.CommittedState;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Supplies the facts for a scenario's conditions.
@@ -37,6 +41,7 @@ import java.util.TreeMap;
 public final class WorldFacts extends KeptFacts {
   private final SimWorld world;
   private final WorldTargets targets;
+  private final Supplier<Quorum> shownGroup;
 
   /** The last counts by service name, since a condition may be evaluated after every event. */
   private final Map<String, TaskCounts> counted = new HashMap<>();
@@ -62,6 +67,11 @@ public final class WorldFacts extends KeptFacts {
     super(world.queue().changes());
     this.world = world;
     this.targets = new WorldTargets(world);
+    this.shownGroup =
+        world
+            .queue()
+            .changes()
+            .keep(EnumSet.of(WorldPart.MACHINES), () -> new SwarmWritePath(world).groups().shown());
   }
 
   @Override
@@ -332,16 +342,12 @@ public final class WorldFacts extends KeptFacts {
     return committed().map(CommittedState::store);
   }
 
+  /** Returns the state of the group that commits, or else of the newest one. */
   private Optional<CommittedState> committed() {
+    Quorum shown = world.groups().areSeveral() ? shownGroup.get() : Quorum.NONE;
     return world
         .groups()
-        .newestState(
-            name ->
-                world
-                    .machine(name)
-                    .saved()
-                    .filter(saved -> saved.role() == NodeSpec.Role.MANAGER)
-                    .isPresent());
+        .newestState(shown.isReached() ? shown.reach()::contains : world::isManager);
   }
 
   private List<Manager> live() {

@@ -2,6 +2,8 @@ package dev.swarmsim.simulator.cluster.reason;
 
 import dev.swarmsim.raft.ElectionRules;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
+import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
 import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
 import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.net.SimNetwork;
@@ -27,16 +29,19 @@ public final class Writability {
   private static final int QUEUED_WRITES = 20;
 
   private final WritePath path;
+  private final RaftGroupTable groups;
+  private final QuorumMember member;
   private final String centre;
   private final RaftNode raft;
   private final int need;
 
-  private Writability(WritePath path, String centre) {
+  private Writability(WritePath path, RaftGroupTable groups, QuorumMember member) {
     this.path = path;
-    this.centre = centre;
+    this.groups = groups;
+    this.member = member;
+    this.centre = member.name();
     this.raft = path.member(centre);
-    this.need =
-        raft.config().quorumRule().quorum(Math.max(1, raft.configuration().voters().size()));
+    this.need = member.need();
   }
 
   /** Returns what stops a write at the time of each call; empty if the cluster is writable. */
@@ -47,11 +52,12 @@ public final class Writability {
   }
 
   private static Optional<FactReason> obstacle(WritePath path) {
-    List<String> live = path.liveMembers();
+    RaftGroupTable groups = path.groups();
+    List<QuorumMember> live = groups.members();
     var obstacles = new ArrayList<FactReason>();
-    for (String node : live) {
-      if (path.leads(node)) {
-        Optional<FactReason> found = new Writability(path, node).obstacle(live);
+    for (QuorumMember member : live) {
+      if (path.leads(member.name())) {
+        Optional<FactReason> found = new Writability(path, groups, member).obstacle();
         if (found.isEmpty()) {
           return found;
         } else if (found.get().blocksDespiteQuorum()) {
@@ -60,7 +66,8 @@ public final class Writability {
       }
     }
     if (obstacles.isEmpty()) {
-      live.forEach(node -> new Writability(path, node).obstacle(live).ifPresent(obstacles::add));
+      live.forEach(
+          member -> new Writability(path, groups, member).obstacle().ifPresent(obstacles::add));
     }
     // The member that gets furthest shows what is left to repair.
     return obstacles.stream()
@@ -69,15 +76,14 @@ public final class Writability {
   }
 
   /** Returns what stops a write with this member as the leader. */
-  private Optional<FactReason> obstacle(List<String> live) {
-    var voters = new ArrayList<>(live);
-    voters.removeIf(node -> !raft.configuration().votes(path.member(node).id()));
-    if (voters.size() < need) {
+  private Optional<FactReason> obstacle() {
+    List<String> running = groups.running(member);
+    if (running.size() < need) {
       var missing = new ArrayList<>(path.managers());
-      missing.removeAll(voters);
+      missing.removeAll(running);
       return Optional.of(Kind.MEMBERS_DOWN.of(missing));
     }
-    voters.removeIf(node -> !node.equals(centre) && !path.connected(centre, node));
+    var voters = new ArrayList<>(groups.reach(member, centre));
     if (voters.size() < need) {
       return Optional.of(Kind.MEMBERS_CUT_OFF.of());
     }

@@ -1,8 +1,12 @@
 package dev.swarmsim.simulator.cluster.reason;
 
+import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
+import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.time.WorldPart;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +26,18 @@ public interface WritePath {
 
   /** Returns the Raft member of one of the {@link #liveMembers}. */
   RaftNode member(String node);
+
+  /** Returns the number of the Raft group of one of the {@link #liveMembers}. */
+  long group(String node);
+
+  /** Returns the groups of the {@link #liveMembers}. Their voters are named by address. */
+  default RaftGroupTable groups() {
+    var live = new ArrayList<QuorumMember>();
+    for (String node : liveMembers()) {
+      live.add(QuorumMember.of(node, group(node), member(node), Member::address));
+    }
+    return new RaftGroupTable(live, this::connected);
+  }
 
   /** Returns whether messages pass between two different members in both directions. */
   boolean connected(String one, String other);

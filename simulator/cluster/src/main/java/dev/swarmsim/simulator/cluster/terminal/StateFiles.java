@@ -12,8 +12,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -24,9 +22,7 @@ import java.util.stream.Collectors;
  * and count only if they remove or restore the whole directory.
  */
 final class StateFiles implements FileStore {
-  private static final String CONTENT = "swarmsim does not simulate the content of this file";
-  private static final Pattern COPY =
-      Pattern.compile(CONTENT + "\\. It belongs to the backup ([\\w.-]+)\\.\n");
+  private static final String CONTENT = StateDirectory.CONTENT;
 
   private static final String RESTORED =
       "swarmsim: unlike in Docker, a restored manager never rejoins other managers; after its"
@@ -78,7 +74,8 @@ final class StateFiles implements FileStore {
     boolean removes = files.get().isEmpty();
     files.get().keySet().removeIf(path -> path.endsWith("/"));
     Set<String> contents = new TreeSet<>(files.get().values());
-    Matcher copy = COPY.matcher(contents.size() == 1 ? contents.iterator().next() : "");
+    Optional<String> copy =
+        StateDirectory.backupIn(contents.size() == 1 ? contents.iterator().next() : "");
     if (files.get().keySet().equals(current("").keySet())
         && contents.stream().allMatch(text -> text.equals(CONTENT + ".\n"))) {
       removed = removes;
@@ -90,8 +87,8 @@ final class StateFiles implements FileStore {
     } else if (contents.isEmpty()) {
       directory.remove();
       removed = removes;
-    } else if (copy.matches() && directory.files().isEmpty() && isWhole(files.get().keySet())) {
-      inject(machine, "restore", copy.group(1));
+    } else if (copy.isPresent() && directory.files().isEmpty() && isWhole(files.get().keySet())) {
+      inject(machine, "restore", copy.get());
       if (directory.isOutdated()) {
         machine.line().write(RESTORED, true);
       }
@@ -178,6 +175,7 @@ final class StateFiles implements FileStore {
       }
       String name = machine.name() + "-" + (backups + 1);
       inject(machine, "backup", name);
+      directory.keptInFiles(name);
       backups++;
       backup = Optional.of(name);
     }

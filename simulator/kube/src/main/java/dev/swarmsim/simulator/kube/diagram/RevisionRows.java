@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.kube.diagram;
 
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.kube.KubeSoftware;
-import dev.swarmsim.simulator.kube.explain.StaleCache;
+import dev.swarmsim.simulator.kube.repair.StaleCache;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Optional;

@@ -11,6 +11,11 @@ interface DataDirectories {
 
   SortedMap<String, DataDirectory> all();
 
+  /** Returns those with which a member can continue, which no outdated copy allows. */
+  default SortedMap<String, DataDirectory> originals() {
+    return all();
+  }
+
   /** Returns whether there is anything at a path. */
   default boolean isTaken(String path) {
     return at(path).isPresent();

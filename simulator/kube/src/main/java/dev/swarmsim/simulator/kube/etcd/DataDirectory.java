@@ -23,6 +23,7 @@ final class DataDirectory {
   /** etcd's consistent index: the last entry that its database contains. */
   private long appliedIndex;
 
+  private long revision;
   private List<EtcdPeer> formerPeers = List.of();
   private boolean removed;
   private int starts;
@@ -96,8 +97,16 @@ final class DataDirectory {
 
   record Version(int starts, long appliedIndex) {}
 
-  void applied(long index) {
+  void applied(long index, long itsRevision) {
     appliedIndex = Math.max(appliedIndex, index);
+    revision = Math.max(revision, itsRevision);
+  }
+
+  /** Returns the last revision that its database contains, without reading the disk. */
+  long revision() {
+    return first.equals(DurableState.EMPTY)
+        ? revision
+        : Math.max(revision, group.history().forkRevision());
   }
 
   /**

@@ -2,8 +2,10 @@ package dev.swarmsim.simulator.kube.etcd;
 
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.files.FileStore;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.container.files.UnixPaths;
+import dev.swarmsim.simulator.repair.StoredFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ import java.util.regex.Pattern;
  * moving them moves the data. Any other read gets a reference to a copy; see {@link #exported}.
  */
 public final class EtcdFiles implements DataDirectories {
-  private static final String DATABASE = "/member/snap/db";
+  public static final String DATABASE = "/member/snap/db";
   private static final String LOG = "/member/wal/0000000000000000-0000000000000000.wal";
   private static final String CONTENT =
       "swarmsim does not simulate the content of this file. It is ";
@@ -161,7 +163,50 @@ public final class EtcdFiles implements DataDirectories {
     return Optional.of(
         opened.computeIfAbsent(
             number(reference(path).orElseThrow(), "copy").orElseThrow(),
-            number -> pod.newDirectory(source.group(), source.self(), origin.get().log())));
+            number -> open(source, origin.get().log(), number)));
+  }
+
+  private DataDirectory open(DataDirectory source, DurableState log, int number) {
+    DataDirectory data = pod.newDirectory(source.group(), source.self(), log);
+    data.applied(0, world.copies().find(number).orElseThrow().database().revision());
+    return data;
+  }
+
+  /**
+   * Returns the snapshots and copied databases among the files of a machine. Unlike {@link #at}, it
+   * opens none.
+   */
+  static List<StoredDatabase> copiesIn(EtcdGroups world, FileStore files) {
+    var found = new ArrayList<StoredDatabase>();
+    for (StoredFiles.Found file : StoredFiles.beginningWith(files, CONTENT)) {
+      Optional<DirectoryCopies.Copy> copy =
+          number(file.content(), "copy").flatMap(world.copies()::find);
+      if (copy.isPresent()
+          && !file.path().endsWith(LOG)
+          && !file.entry().endsWith(LOG.substring(1))) {
+        found.add(
+            new StoredDatabase(
+                file.path(), file.entry(), copy.get().database(), copy.get().origin().isEmpty()));
+      }
+    }
+    return found;
+  }
+
+  @Override
+  public SortedMap<String, DataDirectory> originals() {
+    var all = new TreeMap<String, DataDirectory>();
+    for (String file : files.store().paths("/")) {
+      if (file.endsWith(LOG)) {
+        String path = file.substring(0, file.length() - LOG.length());
+        Optional<DataDirectory> exact =
+            origin(path).filter(this::isUnchanged).map(DirectoryCopies.Origin::directory);
+        reference(path)
+            .flatMap(this::directory)
+            .or(() -> exact)
+            .ifPresent(one -> all.put(path, one));
+      }
+    }
+    return all;
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.etcd.MemberTable;
 import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.simulator.container.files.FileStore;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.kube.plane.PlaneEvents;
 import dev.swarmsim.simulator.kube.plane.StoreHistory;
@@ -281,6 +282,16 @@ public final class EtcdGroups {
                 .reversed())
         .map(EtcdPod.Copy::name)
         .toList();
+  }
+
+  /** Returns the snapshots and copied databases among the files of a machine. */
+  public List<StoredDatabase> copiesIn(FileStore files) {
+    return EtcdFiles.copiesIn(this, files);
+  }
+
+  /** Returns a group by the number of its history. */
+  public EtcdGroup group(long number) {
+    return groups.get((int) number - 1);
   }
 
   /** Notifies the links and the checks that machines, processes or links have changed. */

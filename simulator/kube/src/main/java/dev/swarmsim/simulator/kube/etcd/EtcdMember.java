@@ -488,7 +488,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
     switch (effect) {
       case Effect.Apply(var entries) -> {
         entries.forEach(this::apply);
-        data.applied(appliedIndex);
+        data.applied(appliedIndex, store.revision());
         if (group.hasChanged() && raft().role() == Effect.Role.LEADER) {
           group.history().check(check -> check.leads(name, raft(), table));
         }

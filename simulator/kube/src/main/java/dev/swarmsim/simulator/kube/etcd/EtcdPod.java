@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.etcd.RevisionStore;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.LogPosition;
+import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.storage.CorruptLogException;
 import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.simulator.kube.plane.PlaneCertificates;
@@ -13,8 +14,11 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.time.WorldPart;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +42,10 @@ public final class EtcdPod {
   private final DatabaseFile file;
 
   private final DataDirectories directories;
+
+  /** How far each member had got in the directories that it has left, by its number. */
+  private final Map<Long, Long> earlierRevisions = new TreeMap<>();
+
   private Optional<Manifest> manifest = Optional.empty();
 
   private Optional<EtcdFlags> flags = Optional.empty();
@@ -159,6 +167,54 @@ public final class EtcdPod {
         || copiesOfCluster().findAny().isPresent();
   }
 
+  /**
+   * A data directory that is no outdated copy.
+   *
+   * @param canContinue false if it records the removal of its member, or if that has got further
+   *     with another directory
+   */
+  public record Original(
+      String path,
+      EtcdGroup group,
+      EtcdPeer self,
+      long revision,
+      boolean canContinue,
+      boolean isOpen) {}
+
+  public List<Original> originals() {
+    var found = new ArrayList<Original>();
+    directories
+        .originals()
+        .forEach(
+            (path, data) ->
+                found.add(
+                    new Original(
+                        path,
+                        data.group(),
+                        data.self(),
+                        data.revision(),
+                        !data.isRemoved() && data.revision() >= furthest(data.self().number()),
+                        userOf(data).isPresent())));
+    return found;
+  }
+
+  /** A member that is started on an empty directory may fill it again, under its old id. */
+  private long furthest(long number) {
+    long last =
+        lastStarted
+            .filter(one -> one.self().number() == number)
+            .map(DataDirectory::revision)
+            .orElse(0L);
+    return Math.max(last, earlierRevisions.getOrDefault(number, 0L));
+  }
+
+  /** Returns whether it runs a member of a group, or has its data at the path of its flags. */
+  public boolean hasMember(long group, MemberId id) {
+    return data()
+        .filter(own -> own.group().history().number() == group && own.self().number() == id.value())
+        .isPresent();
+  }
+
   /** Deletes a data directory, if it exists. No member may use it. */
   public void delete(String path) {
     directories.delete(path);
@@ -239,6 +295,18 @@ public final class EtcdPod {
     return directories.at(path).map(this::copy);
   }
 
+  /** Returns the database at a path of the machine, or throws as {@link #copy} does. */
+  public Optional<EtcdFiles.Database> database(String path) {
+    if (files().isPresent()) {
+      return files().get().database(path);
+    }
+    String normal = SnapshotFiles.normal(path);
+    return normal.endsWith(EtcdFiles.DATABASE)
+        ? copy(normal.substring(0, normal.length() - EtcdFiles.DATABASE.length()))
+            .map(found -> new EtcdFiles.Database(found, false))
+        : Optional.empty();
+  }
+
   DatabaseCopy copy(DataDirectory data) {
     if (userOf(data).isPresent()) {
       return member.orElseThrow().copy();
@@ -300,6 +368,8 @@ public final class EtcdPod {
         DataDirectory data = prepare(flags.get());
         if (!lastStarted.equals(Optional.of(data))) {
           file.clear();
+          lastStarted.ifPresent(
+              old -> earlierRevisions.merge(old.self().number(), old.revision(), Math::max));
         }
         lastStarted = Optional.of(data);
         data.started();

@@ -47,9 +47,21 @@ final class PeerChannel {
       id = peer.number() == to.value() ? peer.id() : id;
     }
     // An address with a scheme is a URL that no machine has.
+    if (address != null && address.indexOf('/') >= 0 && hasBeenCorrected(to)) {
+      address = senders.get(to);
+    }
     if (address != null && address.indexOf('/') < 0) {
       send(address, id, body);
     }
+  }
+
+  /** A real member that joins has the present URLs from its start, and none from an old log. */
+  private boolean hasBeenCorrected(MemberId peer) {
+    return member.group().table().members().stream()
+        .anyMatch(
+            one ->
+                one.number() == peer.value()
+                    && world.urls().peerMachine(one.peerUrl()).isPresent());
   }
 
   void send(String address, long to, KubeMessage.Peer body) {

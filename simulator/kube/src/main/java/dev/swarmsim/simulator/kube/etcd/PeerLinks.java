@@ -53,6 +53,15 @@ public final class PeerLinks {
     return network.test(from, to) && trusts(from, to);
   }
 
+  /** Returns whether they pass in both directions, and no member is at another URL than its own. */
+  public boolean connects(String one, String other) {
+    return reaches(one, other) && reaches(other, one) && isFindable(one) && isFindable(other);
+  }
+
+  private boolean isFindable(String machine) {
+    return world.find(machine).flatMap(EtcdPod::live).map(EtcdMember::isFindable).orElse(true);
+  }
+
   /** Only a handshake checks certificates, so an open stream outlasts them. */
   boolean trusts(String one, String other) {
     if (hasValidCertificates(one) && hasValidCertificates(other)) {

@@ -80,6 +80,11 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
   }
 
   @Override
+  public boolean isAboutQuorum(String subject) {
+    return PLANE.contains(subject) && new KubeSubjects(cluster).find(subject, any -> {}).isEmpty();
+  }
+
+  @Override
   public Optional<FactReason> ofNode(String node) {
     if (cluster.node(node).hasEtcdFailed()) {
       return Optional.of(Kind.NODE_FAILED.of(node).quoting("etcd cannot use its log on disk"));

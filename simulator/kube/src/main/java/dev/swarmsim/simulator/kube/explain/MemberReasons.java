@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
+import dev.swarmsim.simulator.kube.repair.StaleCache;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import java.util.ArrayList;
 import java.util.List;

@@ -131,6 +131,12 @@ public record KubeadmFiles(Infrastructure infrastructure, String machine, HostFi
     write(path, GoYaml.of(PlaneManifests.withEtcdFlags(pod, flags)));
   }
 
+  /** Returns the manifest that {@code kubeadm init} writes, given the flags of a first member. */
+  public Tree manifest(PlaneProgram program, EtcdFlags etcd) {
+    Tree pod = manifests().of(program);
+    return program == PlaneProgram.ETCD ? PlaneManifests.withEtcdFlags(pod, etcd) : pod;
+  }
+
   /** Returns the kubeconfig of the scheduler or the controller manager. */
   String kubeconfig(PlaneProgram program) {
     return kubeconfig("system:" + program.command(), address());

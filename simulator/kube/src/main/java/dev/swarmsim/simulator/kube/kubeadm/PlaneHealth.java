@@ -71,13 +71,7 @@ public final class PlaneHealth {
     if (!container.instance().message().isEmpty()) {
       return Optional.of(container.error());
     }
-    PlaneLaunch launch = container.launch();
-    if (launch.rejection().isPresent()) {
-      return launch.rejection();
-    } else if (container.program() == PlaneProgram.API_SERVER && launch.etcdError().isPresent()) {
-      return Optional.of("it cannot connect to etcd: " + launch.etcdError().get());
-    }
-    return launch.wrongProbe();
+    return container.launch().fault();
   }
 
   private static HttpReply notFound() {

@@ -191,6 +191,16 @@ public final class PlaneLaunch {
     }
   }
 
+  /** Returns what is wrong with the flags or probes, so that it fails even with a quorum. */
+  Optional<String> fault() {
+    if (rejection().isPresent()) {
+      return rejection();
+    } else if (program == PlaneProgram.API_SERVER && etcdError().isPresent()) {
+      return Optional.of("it cannot connect to etcd: " + etcdError().get());
+    }
+    return wrongProbe();
+  }
+
   /** Describes a probe that asks a port on which the program does not listen. */
   Optional<String> wrongProbe() {
     for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * @param address the machine's address
  */
 record PlaneManifests(String address) {
-  private static final String ETCD_DATA = "etcd-data";
+  static final String ETCD_DATA = "etcd-data";
 
   /** Returns the flags that kubeadm gives a program; for etcd, those that are not simulated. */
   SortedMap<String, String> flags(PlaneProgram program) {

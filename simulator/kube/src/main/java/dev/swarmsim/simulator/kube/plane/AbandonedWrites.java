@@ -1,14 +1,8 @@
 package dev.swarmsim.simulator.kube.plane;
 
-import dev.swarmsim.kubernetes.object.Owners;
-import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.explain.Quantities;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 
 /**
  * The committed writes that a cluster has given up when it turned to another {@link StoreHistory}.
@@ -20,22 +14,17 @@ import java.util.Set;
 public record AbandonedWrites(
     String origin, long fromRevision, long toRevision, List<String> named, int others) {
   private static final int MAX_SHOWN = 12;
-  private static final Set<ApiKind> ROUTINE =
-      EnumSet.of(ApiKind.LEASE, ApiKind.EVENT, ApiKind.ENDPOINTS, ApiKind.ENDPOINT_SLICE);
 
   /** Describes the changes that lead from the old history's objects to those of the new one. */
   static AbandonedWrites of(
       String origin, long fromRevision, long toRevision, List<CommittedChange> undone) {
     var named = new ArrayList<String>();
     for (CommittedChange change : undone) {
-      Tree object = change.object();
-      boolean requested = !ROUTINE.contains(change.kind()) && Owners.controller(object).isEmpty();
-      if (requested && !settings(change.before()).equals(settings(change.after()))) {
+      if (UserWrites.isRequested(change)) {
         named.add(
-            "%s %s was %s"
+            "%s was %s"
                 .formatted(
-                    change.kind().kind().toLowerCase(Locale.ROOT),
-                    object.namespace().matches("|default") ? object.name() : object.key(),
+                    UserWrites.name(change),
                     change.after().isEmpty()
                         ? "created"
                         : change.before().isEmpty() ? "deleted" : "changed"));
@@ -43,16 +32,6 @@ public record AbandonedWrites(
     }
     return new AbandonedWrites(
         origin, fromRevision, toRevision, List.copyOf(named), undone.size() - named.size());
-  }
-
-  /** Returns an object without what changes by itself. */
-  private static Tree settings(Tree object) {
-    return object.isEmpty()
-        ? object
-        : object
-            .without("status")
-            .without("spec.taints")
-            .put("metadata", Tree.of("labels", object.labels(), "deleting", object.isDeleting()));
   }
 
   /** Returns a sentence for users. */

@@ -5,7 +5,10 @@ import dev.swarmsim.kubernetes.control.Controller;
 import dev.swarmsim.kubernetes.control.SyncPlan;
 import dev.swarmsim.kubernetes.etcd.RevisionStore;
 import dev.swarmsim.kubernetes.etcd.StoreChange;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.repair.DataVersion;
+import dev.swarmsim.simulator.repair.WriteJournal;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +31,7 @@ public final class PlaneEvents {
   private final List<PlaneListener> listeners = new ArrayList<>();
   private final List<StoreHistory> histories = new ArrayList<>();
   private final Set<String> warned = new TreeSet<>();
+  private final WriteJournal journal = new WriteJournal();
   private StoreHistory shown;
   private Optional<AbandonedWrites> abandoned = Optional.empty();
 
@@ -47,11 +51,18 @@ public final class PlaneEvents {
         new StoreHistory(
             histories.size() + 1, origin, parent, forkRevision, committed, checks.apply(committed));
     histories.add(history);
+    parent.ifPresent(
+        from -> journal.forked(history.number(), new DataVersion(from.number(), forkRevision)));
     committed.load(
         infrastructure.nowNanos(),
         first,
         change -> history.check(check -> check.committed(change)));
     return history;
+  }
+
+  /** Returns the users' writes in all histories. */
+  public WriteJournal journal() {
+    return journal;
   }
 
   StoreHistory history(int number) {
@@ -122,6 +133,11 @@ public final class PlaneEvents {
     if (change.isPresent()) {
       if (!change.get().renewsLease()) {
         infrastructure.changes().report(WorldPart.OBJECTS);
+        UserWrites.note(change.get(), history, journal);
+      }
+      if (change.get().kind() == ApiKind.NAMESPACE && history.beganEmpty()) {
+        // Whether such a cluster is writable depends on its namespaces.
+        infrastructure.changes().report(WorldPart.MACHINES);
       }
       history.check(check -> check.committed(change.get()));
       if (history.number() == shown.number()) {

@@ -3,10 +3,12 @@ package dev.swarmsim.simulator.kube.plugin;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.proxy.ServiceRoutes;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.NodeStates;
 import dev.swarmsim.simulator.cluster.VisitorPath;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.NodeReport;
@@ -166,6 +168,20 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
         .map(Tree::name)
         .findFirst()
         .orElse("");
+  }
+
+  @Override
+  public boolean keeps(String node, String group, MemberId id) {
+    return software
+        .etcd()
+        .find(node)
+        .filter(pod -> pod.hasMember(QuorumMember.number(group), id))
+        .isPresent();
+  }
+
+  @Override
+  public boolean servesClients(String node) {
+    return !software.etcd().isStray(node);
   }
 
   @Override

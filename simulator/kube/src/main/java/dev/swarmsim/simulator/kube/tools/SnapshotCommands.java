@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.kube.etcd.DatabaseCopy;
 import dev.swarmsim.simulator.kube.etcd.EtcdFiles;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
-import dev.swarmsim.simulator.kube.etcd.SnapshotFiles;
 import dev.swarmsim.simulator.kube.kubeadm.KubeadmFiles;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -19,7 +18,6 @@ import java.util.zip.CRC32C;
 
 /** {@code snapshot save}, {@code status} and {@code restore}. */
 final class SnapshotCommands {
-  private static final String DATABASE = "/member/snap/db";
   private static final String DEFAULT_URL = "http://localhost:2380";
 
   /** The exit code of etcdctl for a snapshot that it could not save. */
@@ -161,22 +159,16 @@ final class SnapshotCommands {
     if (run.line().command().name().startsWith("etcdctl")) {
       run.note("since etcd 3.6, only etcdutl has this command");
     }
-    EtcdPod pod = run.node().etcdPod();
-    String normal = SnapshotFiles.normal(path);
     Optional<EtcdFiles.Database> copy =
-        pod.files()
-            .flatMap(files -> files.database(run.hostPath(path)))
+        run.node()
+            .etcdPod()
+            .database(run.hostPath(path))
             .or(
                 () ->
                     run.etcd()
                         .snapshots()
                         .find(path)
                         .map(saved -> new EtcdFiles.Database(saved, true)));
-    if (copy.isEmpty() && pod.files().isEmpty() && normal.endsWith(DATABASE)) {
-      copy =
-          pod.copy(normal.substring(0, normal.length() - DATABASE.length()))
-              .map(found -> new EtcdFiles.Database(found, false));
-    }
     List<String> saved = run.etcd().snapshots().names();
     if (copy.isEmpty() && !saved.isEmpty()) {
       run.note("the saved snapshots are: " + String.join(", ", saved));

@@ -75,6 +75,8 @@ record ToolCommand(
               "upload-certs certificate-key=",
               "v=",
               KubeadmTokens::uploadCertificates),
+          of("kubeadm init phase etcd local", "", "v=", KubeadmManifests::etcd),
+          of("kubeadm init phase control-plane", "", "v=", KubeadmManifests::controlPlane),
           of("kubeadm certs certificate-key", "", "", KubeadmTokens::newKey),
           of("kubeadm version", "", "", ToolCommand::version),
           of("kubeadm certs check-expiration", "", "", KubeadmCerts::check),

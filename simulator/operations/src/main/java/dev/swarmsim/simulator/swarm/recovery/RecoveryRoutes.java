@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.recovery.RecoveryResult;
 import dev.swarmsim.simulator.swarm.explain.DockerFlaws;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
+import dev.swarmsim.simulator.swarm.repair.SwarmRepair;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,9 +53,7 @@ final class RecoveryRoutes {
     attempt.docker(
         name,
         "add --advertise-addr if it has several addresses",
-        "swarm",
-        "init",
-        "--force-new-cluster");
+        SwarmRepair.FORCE.replaceFirst("docker ", "").split(" ", -1));
     former.stream()
         .filter(before::isUp)
         .forEach(node -> attempt.docker(before.name(node), "", "swarm", "leave", "--force"));

@@ -127,9 +127,10 @@ final class RaftJoin {
     if (!reply.hasError()) {
       call = Optional.empty();
       var id = new MemberId(reply.getRaftId());
-      daemon
-          .machine()
-          .saved(Optional.of(saved().withMember(id.value(), daemon.world().groups().of(id))));
+      // SwarmKit keeps the removed ids in the Raft log, which a new member does not have.
+      SavedNode member =
+          saved().withMember(id.value(), daemon.world().groups().of(id)).withRemoved(List.of());
+      daemon.machine().saved(Optional.of(member));
       resume(saved());
     } else if (reply.getError().getCode() == ControlError.Code.PERMISSION_DENIED) {
       // It has been demoted since. SwarmKit adds it and removes it again, with the same result.

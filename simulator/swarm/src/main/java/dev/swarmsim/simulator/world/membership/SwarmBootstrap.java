@@ -145,10 +145,14 @@ public final class SwarmBootstrap {
       return;
     }
     var self = new Member(old.id(), daemon.machine().address(), saved.nodeId());
-    MemberOpener.dropOthers(daemon.machine(), self, old.raft().appliedIndex());
+    long applied = old.raft().appliedIndex();
+    MemberOpener.dropOthers(daemon.machine(), self, applied);
+    long kept = Math.max(applied, daemon.machine().commit().index());
+    String group = daemon.world().groups().succeed(old.id(), saved.group());
+    daemon.world().groups().forked(group, saved.group(), kept);
     SavedNode alone =
         saved
-            .withMember(saved.raftId(), daemon.world().groups().succeed(old.id(), saved.group()))
+            .withMember(saved.raftId(), group)
             .withManagers(List.of(peer(saved.nodeId())))
             .withRemoved(
                 Stream.concat(saved.removed().stream(), old.otherMembers().stream()).toList());

@@ -2,6 +2,9 @@ package dev.swarmsim.simulator.world.node;
 
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.scheduler.store.Store;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
+import dev.swarmsim.simulator.repair.DataVersion;
+import dev.swarmsim.simulator.repair.WriteJournal;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,6 +34,7 @@ public final class RaftGroups {
   /** How often each member has started, on any machine. */
   private final Map<Long, Integer> starts = new HashMap<>();
 
+  private final WriteJournal journal = new WriteJournal();
   private Store latestStore;
   private final Map<String, CommittedState> states = new HashMap<>();
 
@@ -67,6 +71,19 @@ public final class RaftGroups {
     join(first, former);
     restored.add(group);
     return group;
+  }
+
+  /** Returns the users' writes in all groups. Internal: not a supported API. */
+  public WriteJournal journal() {
+    return journal;
+  }
+
+  /**
+   * Notes that a group has the entries of another, up to an index. Internal: not a supported API.
+   */
+  public void forked(String group, String previous, long index) {
+    journal.forked(
+        QuorumMember.number(group), new DataVersion(QuorumMember.number(previous), index));
   }
 
   /** Counts a start of a member. */

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.kube.explain;
+package dev.swarmsim.simulator.kube.repair;
 
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;

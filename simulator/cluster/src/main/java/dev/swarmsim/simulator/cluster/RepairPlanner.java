@@ -1,0 +1,431 @@
+package dev.swarmsim.simulator.cluster;
+
+import dev.swarmsim.raft.LogPosition;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.repair.Absence;
+import dev.swarmsim.simulator.repair.DataCopy;
+import dev.swarmsim.simulator.repair.DataVersion;
+import dev.swarmsim.simulator.repair.Inventory;
+import dev.swarmsim.simulator.repair.RepairGuide;
+import dev.swarmsim.simulator.repair.RepairPlan;
+import dev.swarmsim.simulator.repair.RepairStep;
+import dev.swarmsim.simulator.repair.RepairWay;
+import dev.swarmsim.simulator.repair.WriteJournal;
+import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the next steps from any state to one cluster that takes writes. Its rules, in order:
+ *
+ * <ol>
+ *   <li>A group that commits is kept. Of several, that is the one that lacks the fewest writes.
+ *   <li>Otherwise a group is brought back, if enough of its voters have their data.
+ *   <li>Only otherwise is a cluster forced or restored, from the copy that lacks the fewest writes.
+ * </ol>
+ *
+ * <p>Data that the kept group lacks is copied before anything else. Nobody can know whether a
+ * machine that is off will start, so there is a second way, for the case that none does.
+ */
+final class RepairPlanner {
+  /** The most writes that are named. */
+  private static final int MAX_WRITES = 20;
+
+  private final SimCluster cluster;
+  private final RepairGuide guide;
+  private final Inventory inventory;
+  private final MachineAbsences machines;
+
+  RepairPlanner(SimCluster cluster, RepairGuide guide) {
+    this.cluster = cluster;
+    this.guide = guide;
+    this.inventory = guide.inventory();
+    this.machines = new MachineAbsences(cluster.infrastructure(), guide.ports());
+  }
+
+  Inventory inventory() {
+    return inventory;
+  }
+
+  RepairPlan plan() {
+    Optional<Quorum> kept = kept(Set.of());
+    RepairWay first = way(Set.of());
+    if (first.steps().stream().anyMatch(step -> isOn(step.machine()))
+        && !first.has(RepairStep.Kind.START)) {
+      return withReplacements(kept, first);
+    }
+    // The way without some machines may need others that are off. Those are worth a start too.
+    var gone = new TreeSet<String>(NaturalOrder.INSTANCE);
+    RepairWay ifGone = first;
+    RepairWay starts = RepairWay.NONE;
+    while (ifGone.has(RepairStep.Kind.START)) {
+      List<RepairStep> more =
+          ifGone.steps().stream().filter(step -> step.kind() == RepairStep.Kind.START).toList();
+      starts = starts.then(RepairWay.of(more));
+      more.forEach(step -> gone.add(step.machine()));
+      ifGone = way(gone);
+    }
+    if (gone.isEmpty()) {
+      return withReplacements(kept, first);
+    }
+    // What the started machines have decides the last resort, so that waits for the next advice.
+    first = first.has(RepairStep.Kind.LAST_RESORT) ? starts : first.then(starts);
+    boolean onlyStarts = first.steps().stream().noneMatch(step -> isOn(step.machine()));
+    return onlyStarts
+        ? new RepairPlan(kept, first, List.copyOf(gone), ifGone)
+        : new RepairPlan(kept, first, List.of(), RepairWay.NONE);
+  }
+
+  /** Offers new machines in place of former members, once nothing else is left to do. */
+  private RepairPlan withReplacements(Optional<Quorum> kept, RepairWay first) {
+    List<String> gone =
+        kept.filter(group -> group.isReached() && first.steps().isEmpty())
+            .map(guide::replaceable)
+            .orElse(List.of());
+    return new RepairPlan(
+        kept, first, gone, gone.isEmpty() ? RepairWay.NONE : way(Set.copyOf(gone)));
+  }
+
+  private boolean isOn(String machine) {
+    return cluster.infrastructure().machine(machine).powered();
+  }
+
+  private RepairWay way(Set<String> gone) {
+    Optional<Quorum> kept = kept(gone);
+    if (kept.isEmpty()) {
+      return lastResort(gone);
+    }
+    Quorum group = kept.get();
+    DataVersion version = DataVersion.latest(group.group());
+    var urgent = new ArrayList<RepairStep>();
+    var absences = new ArrayList<Absence>();
+    for (DataCopy data : voters(group, gone)) {
+      List<Absence> own = absences(data, group);
+      absences.addAll(own);
+      if (group.votes().size() > 1 && guide.startsWithWrongData(data)) {
+        urgent.addAll(apart(data.machine(), remedies(own)));
+      }
+    }
+    List<RepairStep> rest =
+        remedies(absences).stream()
+            .filter(step -> step.kind() != RepairStep.Kind.START || !starts(urgent, step.machine()))
+            .toList();
+    RepairWay way =
+        loss("the cluster lacks", version, gone)
+            .then(saves(version))
+            .then(RepairWay.of(guide.beforeContact(group)))
+            .then(RepairWay.of(urgent))
+            .then(RepairWay.of(rest));
+    if (!group.isReached() || !absences.isEmpty()) {
+      return way;
+    } else if (group.leader().isEmpty()) {
+      return way.then(RepairWay.of(List.of(waitOn(group, "wait for the election"))));
+    }
+    // A restart or an unlock can undo what the managers know of a node, so members change later.
+    RepairWay mild = RepairWay.of(guide.unblock(group)).then(ofNodes(group));
+    if (cluster.writeObstacle().filter(RepairPlanner::isOfLinks).isPresent()) {
+      mild = mild.then(RepairWay.of(List.of(machines.heal())));
+    }
+    if (!mild.steps().isEmpty() || !cluster.facts().writable()) {
+      return way.then(mild);
+    }
+    // A new machine has the cut links of the one that it replaces.
+    boolean isCut = gone.stream().anyMatch(name -> machines.isCutOff(name, group.reach()));
+    return way.then(RepairWay.of(isCut ? List.of(machines.heal()) : List.of()))
+        .then(guide.rebuild(group, gone));
+  }
+
+  /**
+   * Keeps a machine from its peers until its steps are done. A member that starts without its log
+   * could help to elect a leader that lacks committed writes.
+   */
+  private List<RepairStep> apart(String machine, List<RepairStep> remedies) {
+    if (isOn(machine)) {
+      return remedies;
+    }
+    var steps = new ArrayList<>(remedies);
+    List<String> lines =
+        List.of(
+            "isolate %s  # unplugs it, or it would join with the wrong data".formatted(machine),
+            "restart " + machine);
+    steps.set(0, new RepairStep(RepairStep.Kind.START, "start " + machine, machine, lines));
+    steps.add(RepairStep.mild("connect %s again", machine, "heal all"));
+    return steps;
+  }
+
+  private static boolean starts(List<RepairStep> steps, String machine) {
+    return steps.stream()
+        .anyMatch(step -> step.kind() == RepairStep.Kind.START && step.machine().equals(machine));
+  }
+
+  private static RepairStep waitOn(Quorum group, String goal) {
+    return RepairStep.mild(goal, group.reach().getFirst(), "sleep 30");
+  }
+
+  private static boolean isOfLinks(FactReason obstacle) {
+    return obstacle.kind() == FactReason.Kind.LINKS_SLOW;
+  }
+
+  // ---- Which data is kept
+
+  private List<DataCopy> voters(Quorum group, Set<String> gone) {
+    return inventory.dataOfVoters(group).stream()
+        .filter(data -> !gone.contains(data.machine()))
+        .toList();
+  }
+
+  private Optional<Quorum> kept(Set<String> gone) {
+    Comparator<Quorum> byLoss = Comparator.comparingInt(group -> inventory.lacks(group).size());
+    return inventory.committing().stream()
+        .filter(group -> !isImpostor(group, gone))
+        .min(byLoss)
+        .or(
+            () ->
+                inventory.groups().stream()
+                    .filter(group -> !group.isReached() && !isImpostor(group, gone))
+                    .filter(group -> canReturn(group, gone))
+                    .min(byLoss));
+  }
+
+  private boolean canReturn(Quorum group, Set<String> gone) {
+    List<DataCopy> voters = voters(group, gone);
+    return voters.size() >= group.need()
+        && voters.stream().anyMatch(data -> cluster.view().servesClients(data.machine()));
+  }
+
+  /**
+   * Returns whether a group has begun empty, and must give way to the data of another cluster. One
+   * that was begun on purpose and has objects does not give way to a mere backup.
+   */
+  private boolean isImpostor(Quorum group, Set<String> gone) {
+    WriteJournal journal = inventory.journal();
+    boolean isUsed = !journal.objects(DataVersion.latest(group.group())).isEmpty();
+    return guide.isAccident(group.group())
+        || sources(gone)
+            .filter(copy -> journal.root(copy.version().group()) != journal.root(group.group()))
+            .filter(copy -> !isUsed || copy.member().isPresent())
+            .filter(copy -> inventory.lacks(copy.version()).size() < inventory.lacks(group).size())
+            .anyMatch(copy -> isRevivable(copy, gone));
+  }
+
+  private boolean isRevivable(DataCopy copy, Set<String> gone) {
+    return !revive(copy, gone).steps().isEmpty()
+        || inventory.groups().stream()
+            .anyMatch(group -> group.group() == copy.version().group() && canReturn(group, gone));
+  }
+
+  /** Returns the copies, those first that lack the least and are the easiest to use. */
+  private Stream<DataCopy> sources(Set<String> gone) {
+    return inventory.copies().stream()
+        .filter(copy -> !gone.contains(copy.machine()))
+        .filter(copy -> !guide.isAccident(copy.version().group()))
+        .sorted(
+            Comparator.comparingInt((DataCopy copy) -> inventory.lacks(copy.version()).size())
+                .thenComparing(copy -> copy.kind() != DataCopy.Kind.NAMED && !isOn(copy.machine()))
+                .thenComparing(DataCopy::kind)
+                .thenComparingLong(copy -> -copy.version().group())
+                .thenComparingLong(copy -> -copy.version().position())
+                .thenComparing(this::lastEntry, Comparator.reverseOrder()));
+  }
+
+  private LogPosition lastEntry(DataCopy copy) {
+    return copy.kind() == DataCopy.Kind.IN_USE
+        ? cluster
+            .view()
+            .member(copy.machine())
+            .map(raft -> raft.log().last())
+            .orElse(LogPosition.ORIGIN)
+        : LogPosition.ORIGIN;
+  }
+
+  // ---- Mild steps
+
+  /** Returns why a voter of a group that has its data takes no part. */
+  List<Absence> absences(DataCopy data, Quorum group) {
+    String name = data.machine();
+    var found = new ArrayList<>(machines.ofMachine(name));
+    boolean takesPart = group.reach().contains(name);
+    if (takesPart && group.isReached() && cluster.facts().writable()) {
+      // A disk that the others outvote is no reason to hold back a repair.
+      found.removeIf(absence -> absence.remedy().isEmpty());
+    }
+    found.addAll(guide.absences(data, group.isReached()));
+    List<String> peers = voters(group, Set.of()).stream().map(DataCopy::machine).toList();
+    boolean isAtFault = !takesPart || (group.isReached() && group.reach().containsAll(peers));
+    if (isOn(name)
+        && isAtFault
+        && machines.isCutOff(name, peers.stream().filter(this::isOn).toList())) {
+      found.add(new Absence("is cut off", machines.heal()));
+    }
+    if (found.isEmpty() && !takesPart && !isWaitingForPeers(name, group)) {
+      found.add(
+          new Absence(group.up().contains(name) ? "runs, but reaches no quorum" : "is starting"));
+    }
+    return found;
+  }
+
+  /** A running voter that reaches no other may be the healthy one. */
+  private static boolean isWaitingForPeers(String name, Quorum group) {
+    return !group.isReached() && group.up().contains(name);
+  }
+
+  /** Returns why a machine without a vote does not follow a working group. */
+  List<Absence> absencesOfNode(String name, Quorum group) {
+    if (!isOn(name)
+        || inventory.dataOfVoters(group).stream().anyMatch(one -> one.machine().equals(name))) {
+      return List.of();
+    }
+    var found = new ArrayList<>(machines.ofMachine(name));
+    found.addAll(guide.absencesOfNode(name, group));
+    if (machines.isCutOff(name, group.reach())) {
+      found.add(new Absence("is cut off", machines.heal()));
+    }
+    return found;
+  }
+
+  private RepairWay ofNodes(Quorum group) {
+    var absences = new ArrayList<Absence>();
+    cluster.view().names().forEach(name -> absences.addAll(absencesOfNode(name, group)));
+    return RepairWay.of(remedies(absences));
+  }
+
+  /** Machines start and resume first, since the other steps are typed on them. */
+  private static List<RepairStep> remedies(List<Absence> absences) {
+    return absences.stream()
+        .flatMap(absence -> absence.remedy().stream())
+        .distinct()
+        .sorted(Comparator.comparing(RepairStep::kind))
+        .toList();
+  }
+
+  /** Copies the data in use that has more than a version, since a repair may erase it. */
+  private RepairWay saves(DataVersion kept) {
+    var steps = new ArrayList<RepairStep>();
+    for (DataCopy copy : inventory.copies()) {
+      boolean isAtRisk =
+          copy.kind() == DataCopy.Kind.IN_USE
+              && isOn(copy.machine())
+              && inventory.hasMoreThan(copy, kept)
+              && !isSaved(copy);
+      List<String> lines = isAtRisk ? guide.save(copy) : List.of();
+      if (!lines.isEmpty()) {
+        steps.add(
+            RepairStep.mild("copy the data of %s", copy.machine(), lines.toArray(String[]::new)));
+      }
+    }
+    return RepairWay.of(steps);
+  }
+
+  /** A user's own backup does not count, since the next one may overwrite it. */
+  private boolean isSaved(DataCopy inUse) {
+    return inventory.copies().stream()
+        .filter(copy -> copy.kind() != DataCopy.Kind.IN_USE)
+        .filter(copy -> copy.place().contains(RepairGuide.SAVED))
+        .filter(
+            copy -> copy.kind() == DataCopy.Kind.NAMED || copy.machine().equals(inUse.machine()))
+        .anyMatch(copy -> !inventory.hasMoreThan(inUse, copy.version()));
+  }
+
+  // ---- The last resort
+
+  private RepairWay revive(DataCopy copy, Set<String> gone) {
+    return guide.revive(
+        copy,
+        gone,
+        data -> {
+          var found = new ArrayList<>(machines.ofMachine(data.machine()));
+          found.addAll(guide.absences(data, false));
+          return remedies(found);
+        });
+  }
+
+  private RepairWay lastResort(Set<String> gone) {
+    RepairWay refusals = RepairWay.NONE;
+    for (DataCopy copy : sources(gone).toList()) {
+      RepairWay way = revive(copy, gone);
+      if (way.steps().isEmpty()) {
+        refusals = refusals.then(way);
+      } else if (copy.kind() != DataCopy.Kind.NAMED && !isOn(copy.machine())) {
+        return RepairWay.of(List.of(RepairStep.start(copy.machine()))).then(way);
+      } else {
+        return refusals
+            .then(cost(copy, gone))
+            .then(access(copy, way))
+            .then(saves(copy.version()))
+            .then(way);
+      }
+    }
+    String former =
+        inventory.groups().stream()
+            .flatMap(group -> group.voters().stream())
+            .filter(cluster.view().names()::contains)
+            .findFirst()
+            .orElse(cluster.view().names().getFirst());
+    RepairWay blind = guide.withoutCopy(former);
+    if (!blind.steps().isEmpty()) {
+      return blind;
+    }
+    return RepairWay.note(
+            sources(gone).findAny().isEmpty()
+                ? "no way is known: no machine that is left has the data, and no backup has it"
+                : "no way is known that the simulation can follow; erase none of these: "
+                    + Prose.list(sources(gone).map(DataCopy::describe).toList()))
+        .then(refusals);
+  }
+
+  /** Returns what the machines of a way need before a copy can pass between them. */
+  private RepairWay access(DataCopy copy, RepairWay way) {
+    var steps = new ArrayList<RepairStep>();
+    for (RepairStep step : way.steps()) {
+      machines.ofPause(step.machine()).flatMap(Absence::remedy).ifPresent(steps::add);
+      if (!copy.machine().isEmpty() && machines.isCutOff(step.machine(), List.of(copy.machine()))) {
+        steps.add(machines.heal());
+      }
+    }
+    return RepairWay.of(steps);
+  }
+
+  private RepairWay cost(DataCopy copy, Set<String> gone) {
+    if (!guide.knowsWrites()) {
+      return RepairWay.note("this loses the writes that " + copy.machine() + " lacks");
+    }
+    return inventory.lacks(copy.version()).isEmpty()
+        ? RepairWay.note(
+            "%s has each acknowledged write; a real cluster does not tell you that"
+                .formatted(copy.describe()))
+        : loss(copy.describe() + " lacks", copy.version(), gone);
+  }
+
+  /** Names the writes that a version lacks, and the copies that have any of them. */
+  private RepairWay loss(String subject, DataVersion version, Set<String> gone) {
+    List<String> writes = inventory.lacks(version);
+    if (writes.isEmpty()) {
+      return RepairWay.NONE;
+    }
+    String named =
+        String.join(", ", writes.subList(0, Math.min(MAX_WRITES, writes.size())))
+            + (writes.size() > MAX_WRITES
+                ? ", and %d more".formatted(writes.size() - MAX_WRITES)
+                : "");
+    List<String> holders =
+        inventory.copies().stream()
+            .filter(copy -> !gone.contains(copy.machine()) && inventory.hasMoreThan(copy, version))
+            .map(DataCopy::describe)
+            .distinct()
+            .toList();
+    return new RepairWay(
+        List.of(
+            "%s these acknowledged writes, which you must repeat: %s".formatted(subject, named),
+            holders.isEmpty()
+                ? "no copy that is left has them"
+                : "some or all of them are in " + Prose.list(holders)),
+        List.of());
+  }
+}

@@ -1,0 +1,94 @@
+package dev.swarmsim.simulator.repair;
+
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** An orchestrator's part of the advice, for one instant. Reading it changes nothing. */
+public interface RepairGuide {
+  /** The fewest voters that survive a failure. */
+  int TOLERANT_VOTERS = 3;
+
+  /** A part of the name of each copy that {@link #save} makes. */
+  String SAVED = "before";
+
+  Inventory inventory();
+
+  /** Returns whether the inventory has all backups and writes. */
+  default boolean knowsWrites() {
+    return true;
+  }
+
+  /** Returns the way if the inventory has no usable copy, given the machine of a former voter. */
+  default RepairWay withoutCopy(String machine) {
+    return RepairWay.NONE;
+  }
+
+  /** Returns the ports that its members and nodes need. */
+  default List<Integer> ports() {
+    return List.of();
+  }
+
+  /** Returns whether a group has begun because a member was started without its data. */
+  default boolean isAccident(long group) {
+    return false;
+  }
+
+  /**
+   * Returns what keeps a member from running with a copy that is on its machine, in the order of
+   * repair. Power, pauses, stopped services and the network are left out.
+   *
+   * @param hasQuorum whether its group commits without it
+   */
+  default List<Absence> absences(DataCopy data, boolean hasQuorum) {
+    return List.of();
+  }
+
+  /** Returns what a machine that has no vote in a working group needs before anything else. */
+  default List<Absence> absencesOfNode(String machine, Quorum group) {
+    return List.of();
+  }
+
+  /** Returns whether a machine would start its member with other data than this, or has done so. */
+  default boolean startsWithWrongData(DataCopy data) {
+    return false;
+  }
+
+  /** Returns the steps without which another cluster would harm a group once it reaches that. */
+  default List<RepairStep> beforeContact(Quorum group) {
+    return List.of();
+  }
+
+  /** Returns the steps for a group that has its quorum, and still does not work. */
+  default List<RepairStep> unblock(Quorum group) {
+    return List.of();
+  }
+
+  /** Copies the data that a machine uses, to a place that no later step erases. */
+  default List<String> save(DataCopy inUse) {
+    return List.of();
+  }
+
+  /**
+   * Makes a copy the data of a cluster with one member.
+   *
+   * @param gone the machines that can only be replaced; another that is off must be started
+   * @param prepare returns the mild steps after which the member of a copy runs
+   * @return no steps, and the reason as a note, if that is impossible
+   */
+  RepairWay revive(DataCopy copy, Set<String> gone, Function<DataCopy, List<RepairStep>> prepare);
+
+  /**
+   * Removes the lost voters of a working group, lets stray machines join it, and adds voters. All
+   * voters that have their data take part, or are gone.
+   *
+   * @param gone the machines that can only be replaced
+   */
+  RepairWay rebuild(Quorum group, Set<String> gone);
+
+  /** Returns the machines that are off, have no vote, and could be replaced by new voters. */
+  default List<String> replaceable(Quorum group) {
+    return List.of();
+  }
+}

@@ -1,0 +1,67 @@
+package dev.swarmsim.simulator.kube.plane;
+
+import dev.swarmsim.kubernetes.object.Owners;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.repair.DataVersion;
+import dev.swarmsim.simulator.repair.WriteJournal;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Tells the changes that people have asked for from those that the cluster makes itself. */
+final class UserWrites {
+  private static final Set<ApiKind> ROUTINE =
+      EnumSet.of(ApiKind.LEASE, ApiKind.EVENT, ApiKind.ENDPOINTS, ApiKind.ENDPOINT_SLICE);
+
+  /** What each new cluster has, and what kubeadm writes for a join. */
+  private static final Pattern BUILT_IN =
+      Pattern.compile(
+          "namespace (default|kube-(system|public|node-lease))|service kubernetes|serviceaccount"
+              + " ((.*/)?default|kube-system/.*)|configmap (.*/)?kube-root-ca\\.crt|secret"
+              + " kube-system/(bootstrap-token-.*|kubeadm-certs)|(cluster)?role(binding)?"
+              + " (.*/)?((system|kubeadm):.*|cluster-admin|admin|edit|view)|priorityclass"
+              + " system-.*|storageclass standard");
+
+  private UserWrites() {}
+
+  static boolean isRequested(CommittedChange change) {
+    return !ROUTINE.contains(change.kind())
+        && Owners.controller(change.object()).isEmpty()
+        && !settings(change.before()).equals(settings(change.after()));
+  }
+
+  /** Returns an object without what changes by itself. */
+  private static Tree settings(Tree object) {
+    return object.isEmpty()
+        ? object
+        : object
+            .without("status")
+            .without("spec.taints")
+            .put("metadata", Tree.of("labels", object.labels(), "deleting", object.isDeleting()));
+  }
+
+  /** Returns the kind and the name of the object, such as {@code deployment web}. */
+  static String name(CommittedChange change) {
+    Tree object = change.object();
+    return change.kind().kind().toLowerCase(Locale.ROOT)
+        + " "
+        + (object.namespace().matches("|default") ? object.name() : object.key());
+  }
+
+  /** Adds a change to the journal, unless it is of a node or of an object that each cluster has. */
+  static void note(CommittedChange change, StoreHistory history, WriteJournal journal) {
+    if (change.kind() == ApiKind.NODE
+        || !isRequested(change)
+        || BUILT_IN.matcher(name(change)).matches()) {
+      return;
+    }
+    WriteJournal.Verb kept =
+        change.before().isEmpty() ? WriteJournal.Verb.CREATED : WriteJournal.Verb.CHANGED;
+    journal.wrote(
+        new DataVersion(history.number(), change.revision()),
+        name(change),
+        change.after().isEmpty() ? WriteJournal.Verb.REMOVED : kept);
+  }
+}

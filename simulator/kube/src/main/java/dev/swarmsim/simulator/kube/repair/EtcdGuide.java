@@ -1,0 +1,278 @@
+package dev.swarmsim.simulator.kube.repair;
+
+import static dev.swarmsim.simulator.kube.repair.EtcdCommands.quote;
+
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
+import dev.swarmsim.simulator.kube.EtcdSpace;
+import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.etcd.EtcdFiles;
+import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
+import dev.swarmsim.simulator.kube.kubeadm.StaticPodFile;
+import dev.swarmsim.simulator.kube.wire.MessagePort;
+import dev.swarmsim.simulator.repair.Absence;
+import dev.swarmsim.simulator.repair.DataCopy;
+import dev.swarmsim.simulator.repair.Inventory;
+import dev.swarmsim.simulator.repair.RepairGuide;
+import dev.swarmsim.simulator.repair.RepairStep;
+import dev.swarmsim.simulator.repair.RepairWay;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Why a control plane takes no part, and how a copy of etcd's data becomes a cluster again. */
+final class EtcdGuide implements RepairGuide {
+  private static final String RESTART_KUBELET = "systemctl restart kubelet";
+
+  private final KubeSoftware cluster;
+  private final EtcdCopies copies;
+  private final Inventory inventory;
+
+  EtcdGuide(KubeSoftware cluster, RaftGroupTable groups) {
+    this.cluster = cluster;
+    this.copies = new EtcdCopies(cluster);
+    this.inventory = new Inventory(groups, copies.all(), cluster.events().journal());
+  }
+
+  @Override
+  public Inventory inventory() {
+    return inventory;
+  }
+
+  @Override
+  public List<Integer> ports() {
+    return List.of(MessagePort.ETCD, MessagePort.API_SERVER);
+  }
+
+  @Override
+  public boolean isAccident(long group) {
+    return cluster.etcd().group(group).history().beganEmpty();
+  }
+
+  // ---- Absences
+
+  @Override
+  public List<Absence> absences(DataCopy data, boolean hasQuorum) {
+    var plane = new PlaneAbsences(cluster, data.machine());
+    List<Absence> found = plane.before(data.place());
+    return found.isEmpty() ? plane.ofPrograms(hasQuorum).stream().toList() : found;
+  }
+
+  @Override
+  public boolean startsWithWrongData(DataCopy data) {
+    return !new PlaneAbsences(cluster, data.machine()).leadsTo(data.place());
+  }
+
+  @Override
+  public List<Absence> absencesOfNode(String machine, Quorum group) {
+    KubeNode node = cluster.node(machine);
+    var found = new ArrayList<Absence>();
+    new PlaneAbsences(cluster, machine).ofAddress().ifPresent(found::add);
+    if (node.role() == KubeNode.Role.WORKER
+        && node.isLive(KubeNode.KUBELET)
+        && cluster.etcd().shown() == cluster.etcd().group(group.group())
+        && cluster.objects().find(ApiKind.NODE, "", machine).isEmpty()) {
+      found.add(
+          new Absence(
+              "has no node, and a kubelet registers one only when it starts",
+              RepairStep.mild("register %s again", machine, RESTART_KUBELET)));
+    }
+    return found;
+  }
+
+  @Override
+  public List<RepairStep> unblock(Quorum group) {
+    String first = group.reach().getFirst();
+    var steps = new ArrayList<RepairStep>();
+    if (new EtcdSpace(cluster).isAlarmed()) {
+      steps.add(
+          RepairStep.mild(
+              "free space in etcd",
+              first,
+              "etcdctl compact  # short for a compaction at the present revision",
+              "sleep 2",
+              "etcdctl defrag  # on each member",
+              "sleep 2",
+              "etcdctl disarm  # short for etcdctl alarm disarm; raise the quota if the alarm"
+                  + " returns"));
+    }
+    List<StaleCache> stale = StaleCache.all(cluster);
+    // A restarted API server would reconnect its clients, which keep their outdated caches.
+    if (stale.stream()
+        .anyMatch(
+            one ->
+                group.reach().contains(one.machine()) || !cluster.node(one.machine()).hasEtcd())) {
+      group.reach().stream()
+          .filter(cluster.controlPlanes()::contains)
+          .forEach(
+              name ->
+                  steps.add(
+                      RepairStep.mild(
+                          "empty the outdated caches on %s",
+                          name, new EtcdCommands(cluster, name).restartCaches())));
+      List<String> kubelets =
+          cluster.nodes().stream()
+              .filter(node -> node.isLive(KubeNode.KUBELET))
+              .map(node -> node.host().name())
+              .toList();
+      steps.add(
+          RepairStep.mild(
+              "restart all kubelets",
+              first,
+              EtcdCommands.AWAIT_API.text(),
+              "for node in %s; do ssh $node %s; done"
+                  .formatted(String.join(" ", kubelets), RESTART_KUBELET)));
+    }
+    return steps;
+  }
+
+  @Override
+  public List<String> save(DataCopy inUse) {
+    String name = inUse.machine();
+    if (cluster.hasStaticPods()) {
+      return List.of(new EtcdCommands(cluster, name).save(inUse.place()));
+    }
+    int number = 1;
+    String prefix = name + "-" + SAVED + "-";
+    while (cluster.etcd().snapshots().find(prefix + number).isPresent()) {
+      number++;
+    }
+    return List.of("backup %s --name %s%d".formatted(name, prefix, number));
+  }
+
+  // ---- The last resort
+
+  @Override
+  public RepairWay revive(
+      DataCopy copy, Set<String> gone, Function<DataCopy, List<RepairStep>> prepare) {
+    String name = copy.machine();
+    if (copy.version().position() == 0) {
+      return RepairWay.NONE;
+    } else if (!isVoter(copy) || !isControlPlane(name)) {
+      return restore(copy, gone, prepare);
+    }
+    var steps = new ArrayList<>(prepare.apply(copy));
+    List<String> lines =
+        cluster.hasStaticPods()
+            ? texts(new EtcdCommands(cluster, name).force(copy.place()))
+            : EtcdRepair.FORCE_BY_FLAG;
+    steps.add(
+        new RepairStep(RepairStep.Kind.LAST_RESORT, "force a new cluster on " + name, name, lines));
+    return RepairWay.of(steps);
+  }
+
+  /** etcd cannot force a learner. */
+  private boolean isVoter(DataCopy copy) {
+    return cluster.etcd().group(copy.version().group()).table().voters().stream()
+        .anyMatch(voter -> copy.member().equals(Optional.of(new MemberId(voter.number()))));
+  }
+
+  private boolean isControlPlane(String name) {
+    return cluster.controlPlanes().contains(name)
+        && !cluster.node(name).isReplaced()
+        && !cluster.node(name).isManaged();
+  }
+
+  private boolean isOn(String name) {
+    return cluster.infrastructure().machine(name).powered();
+  }
+
+  static List<String> texts(List<EtcdCommands.Line> lines) {
+    return lines.stream().map(EtcdCommands.Line::text).toList();
+  }
+
+  /** Restores on a control plane that has its certificates, or else on any machine but a worker. */
+  private RepairWay restore(
+      DataCopy copy, Set<String> gone, Function<DataCopy, List<RepairStep>> prepare) {
+    // Without static pods, a directory is no file, and cannot leave its machine.
+    boolean canMove = cluster.hasStaticPods() || copy.kind() == DataCopy.Kind.NAMED;
+    Optional<String> best =
+        cluster.infrastructure().names().stream()
+            .filter(name -> canMove || name.equals(copy.machine()))
+            .filter(name -> cluster.node(name).role() != KubeNode.Role.WORKER)
+            .filter(name -> !cluster.node(name).isManaged())
+            .min(
+                Comparator.comparing((String name) -> !isControlPlane(name) || gone.contains(name))
+                    .thenComparing(name -> !isOn(name))
+                    .thenComparing(name -> !name.equals(copy.machine())));
+    if (best.isEmpty()) {
+      return RepairWay.NONE;
+    }
+    String target = best.get();
+    var steps = new ArrayList<RepairStep>();
+    var lines = new ArrayList<String>();
+    if (gone.contains(target)) {
+      lines.add("replace %s  # a new machine with its name and address".formatted(target));
+    } else if (!isOn(target)) {
+      steps.add(RepairStep.start(target));
+    }
+    var commands = new EtcdCommands(cluster, target);
+    if (cluster.hasStaticPods() && isControlPlane(target) && !gone.contains(target)) {
+      String directory = dataDirectory(target);
+      steps.addAll(
+          prepare.apply(
+              new DataCopy(
+                  DataCopy.Kind.DIRECTORY,
+                  target,
+                  directory,
+                  "",
+                  copy.version(),
+                  Optional.empty())));
+      lines.addAll(texts(commands.stop()));
+      String database = fetch(copy, commands, lines);
+      lines.addAll(texts(commands.restore(database, copies.isSnapshot(copy), directory)));
+    } else {
+      String database = fetch(copy, commands, lines);
+      lines.add(
+          "restore %s --name %s  # short for a new control plane with your copy of /etc/kubernetes/pki, and etcdutl snapshot restore"
+              .formatted(target, quote(database)));
+      lines.add(EtcdCommands.AWAIT_API.text());
+    }
+    steps.add(
+        new RepairStep(RepairStep.Kind.LAST_RESORT, "restore " + copy.describe(), target, lines));
+    return RepairWay.of(steps);
+  }
+
+  /** Returns the directory of the machine that etcd's manifest mounts. */
+  private String dataDirectory(String machine) {
+    return new ManifestFaults(cluster, machine)
+        .etcd()
+        .flatMap(StaticPodFile::dataVolume)
+        .orElse(EtcdFlags.DEFAULT_DATA_DIR);
+  }
+
+  /** Adds the lines that bring a copy to a machine, and returns the path of its database there. */
+  private String fetch(DataCopy copy, EtcdCommands target, List<String> lines) {
+    if (copy.kind() == DataCopy.Kind.NAMED) {
+      return copy.place();
+    }
+    String path = copy.place() + (copy.kind() == DataCopy.Kind.FILE ? "" : EtcdFiles.DATABASE);
+    if (!copy.machine().equals(target.machine())) {
+      String fetched = target.unused("/root/fetched");
+      lines.add("scp %s:%s %s".formatted(copy.machine(), quote(path), fetched));
+      path = fetched;
+    }
+    if (copy.entry().isEmpty()) {
+      return path;
+    }
+    String unpacked = target.unused("/root/unpacked");
+    lines.add("mkdir %1$s && tar -xf %2$s -C %1$s".formatted(unpacked, quote(path)));
+    return unpacked + "/" + copy.entry();
+  }
+
+  @Override
+  public RepairWay rebuild(Quorum group, Set<String> gone) {
+    return new EtcdRebuild(cluster, inventory, group).way(gone);
+  }
+
+  @Override
+  public List<String> replaceable(Quorum group) {
+    return new EtcdRebuild(cluster, inventory, group).replaceable();
+  }
+}

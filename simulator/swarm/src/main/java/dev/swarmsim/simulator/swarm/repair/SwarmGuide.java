@@ -1,0 +1,314 @@
+package dev.swarmsim.simulator.swarm.repair;
+
+import static dev.swarmsim.simulator.world.SwarmCopies.DIRECTORY;
+
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.container.files.UnixPaths;
+import dev.swarmsim.simulator.disk.DiskFaultState;
+import dev.swarmsim.simulator.repair.Absence;
+import dev.swarmsim.simulator.repair.DataCopy;
+import dev.swarmsim.simulator.repair.Inventory;
+import dev.swarmsim.simulator.repair.RepairGuide;
+import dev.swarmsim.simulator.repair.RepairStep;
+import dev.swarmsim.simulator.repair.RepairWay;
+import dev.swarmsim.simulator.repair.StoredFiles;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.swarm.explain.DockerFlaws;
+import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.SwarmCopies;
+import dev.swarmsim.simulator.world.Troubles;
+import dev.swarmsim.simulator.world.node.Machine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Why a manager takes no part, and how a copy of its state becomes a swarm again. */
+final class SwarmGuide implements RepairGuide {
+  private static final String RESTART = "systemctl restart docker";
+
+  private final SimWorld world;
+  private final Troubles troubles;
+  private final SwarmCopies copies;
+  private final Inventory inventory;
+  private final boolean mayAutolock;
+
+  SwarmGuide(SimWorld world, RaftGroupTable groups, boolean mayAutolock) {
+    this.world = world;
+    this.troubles = new Troubles(world);
+    this.copies = new SwarmCopies(world);
+    this.inventory = new Inventory(groups, copies.all(), world.groups().journal());
+    this.mayAutolock = mayAutolock;
+  }
+
+  @Override
+  public Inventory inventory() {
+    return inventory;
+  }
+
+  @Override
+  public List<Integer> ports() {
+    return world.machines().all().stream().map(Machine::port).distinct().toList();
+  }
+
+  private Machine machine(String name) {
+    return world.machines().named(name);
+  }
+
+  private String unused(String name, String path) {
+    return StoredFiles.unused(machine(name).containers().platform().files().store(), path);
+  }
+
+  // ---- Absences
+
+  @Override
+  public List<Absence> absences(DataCopy data, boolean hasQuorum) {
+    String name = data.machine();
+    var found = new ArrayList<Absence>();
+    if (data.kind() != DataCopy.Kind.IN_USE) {
+      String[] lines = putBack(data, name).toArray(String[]::new);
+      found.add(
+          new Absence(
+              "has its state in %s, and not in %s".formatted(data.place(), DIRECTORY),
+              RepairStep.mild("put the state of %s back", name, lines)));
+      ofLock(name, copies.backup(data).unlockKey(), hasQuorum).ifPresent(found::add);
+      return found;
+    }
+    if (machine(name).hasMoved()) {
+      found.add(
+          new Absence(
+              "has a new address, but its peers call the old one",
+              RepairStep.mild("give %s its old address back", name, readdress(name))));
+    }
+    ofDetached(name).ifPresent(found::add);
+    Optional<String> error = copies.error(name);
+    if (error.isPresent()) {
+      found.add(ofError(name, error.get()));
+    }
+    if (troubles.isLocked(name) || !world.runs(name)) {
+      String key = machine(name).saved().orElseThrow().lock().key();
+      ofLock(name, key, hasQuorum).ifPresent(found::add);
+    }
+    return found;
+  }
+
+  /** A backup that is restored on another machine needs the address that its origin still has. */
+  private String[] readdress(String name) {
+    String ip = machine(name).ip().registered();
+    var lines = new ArrayList<String>();
+    for (Machine other : world.machines().all()) {
+      if (other.ip().has(ip)) {
+        if (other.up()
+            && inventory.inUse(other.hostname()).isEmpty()
+            && other.saved().isPresent()) {
+          lines.add(
+              "ssh %s docker swarm leave --force  # it has the same node id, and no Raft log"
+                  .formatted(other.hostname()));
+        }
+        lines.add("readdress %s --ip %s".formatted(other.hostname(), freeAddress(ip)));
+      }
+    }
+    lines.add("readdress %s --ip %s".formatted(name, ip));
+    return lines.toArray(String[]::new);
+  }
+
+  private String freeAddress(String near) {
+    return IntStream.range(0, 1 << 16)
+        .mapToObj(i -> near.replaceFirst("\\d+\\.\\d+$", (250 - i / 250) + "." + (250 - i % 250)))
+        .filter(ip -> world.machines().all().stream().noneMatch(one -> one.ip().has(ip)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Optional<Absence> ofDetached(String name) {
+    return troubles.isDetached(name)
+        ? Optional.of(
+            new Absence(
+                "claims to be in no swarm, but has its data, which an init or join there would"
+                    + " erase",
+                RepairStep.mild("restart docker on %s", name, RESTART)))
+        : Optional.empty();
+  }
+
+  /** Docker gives up after an error at its start, so only a restart tries again. */
+  private Absence ofError(String name, String error) {
+    String state = "has stopped with an error: " + error.lines().findFirst().orElse("");
+    DiskFaultState disk = machine(name).disk().faults();
+    boolean lasts =
+        disk.failsNextCall()
+            || disk.limited()
+            || troubles
+                .ofNode(name)
+                .filter(reason -> reason.kind() == FactReason.Kind.CERTIFICATE_INVALID)
+                .isPresent();
+    return lasts
+        ? new Absence(state)
+        : new Absence(state, RepairStep.mild("restart docker on %s", name, RESTART));
+  }
+
+  private Optional<Absence> ofLock(String name, String key, boolean hasQuorum) {
+    if (key.isEmpty()) {
+      return Optional.empty();
+    }
+    String state = troubles.isLocked(name) ? "is locked" : "will be locked when it starts";
+    return Optional.of(new Absence(state, unlock(name, key, hasQuorum)));
+  }
+
+  /** The command returns only with a quorum, which may need the next manager's key first. */
+  private static RepairStep unlock(String name, String key, boolean hasQuorum) {
+    return RepairStep.mild(
+        "unlock %s",
+        name,
+        "key=%s  # on a real swarm, take the key that you have saved".formatted(key),
+        "sleep 2  # in case the daemon is still starting",
+        hasQuorum
+            ? "echo $key | docker swarm unlock"
+            : "echo $key | timeout 10 docker swarm unlock || test $? = 124  # without a quorum, it"
+                + " unlocks and then hangs");
+  }
+
+  @Override
+  public List<Absence> absencesOfNode(String name, Quorum group) {
+    return ofDetached(name).stream().toList();
+  }
+
+  /** A forced manager tells the others that they are removed, and they then erase their logs. */
+  @Override
+  public List<RepairStep> beforeContact(Quorum group) {
+    var steps = new ArrayList<RepairStep>();
+    for (String name : world.liveManagers()) {
+      List<Long> removed = machine(name).saved().orElseThrow().removed();
+      if (inventory.inUse(name).filter(copy -> copy.version().group() > group.group()).isPresent()
+          && group.votes().stream().anyMatch(voter -> removed.contains(voter.id().value()))) {
+        steps.add(
+            new RepairStep(
+                RepairStep.Kind.MEMBERSHIP,
+                "give up the forced cluster on " + name,
+                name,
+                List.of("docker swarm leave --force  # or it would remove the other managers")));
+      }
+    }
+    return steps;
+  }
+
+  // ---- Copies
+
+  @Override
+  public List<String> save(DataCopy inUse) {
+    return List.of(
+        "cp -a %s %s".formatted(DIRECTORY, unused(inUse.machine(), "/root/swarm." + SAVED)));
+  }
+
+  /** Returns the lines that make a copy the state of a machine. */
+  private List<String> putBack(DataCopy copy, String target) {
+    if (copy.kind() == DataCopy.Kind.NAMED) {
+      return List.of(
+          "restore %s --name %s  # puts that backup into %s"
+              .formatted(target, DockerCommandLine.quote(copy.place()), DIRECTORY),
+          "systemctl start docker",
+          "sleep 5");
+    }
+    var lines = new ArrayList<String>();
+    String place = DockerCommandLine.quote(copy.place());
+    if (!copy.machine().equals(target)) {
+      String fetched = unused(target, "/root/fetched");
+      lines.add("scp -r %s:%s %s".formatted(copy.machine(), place, fetched));
+      place = fetched;
+    }
+    lines.add("systemctl stop docker");
+    lines.add("rm -rf " + DIRECTORY);
+    if (copy.kind() == DataCopy.Kind.DIRECTORY) {
+      lines.add("cp -a %s %s".formatted(place, DIRECTORY));
+    } else if (copy.entry().equals("./swarm/")) {
+      lines.add("tar -xf %s -C /var/lib/docker".formatted(place));
+    } else {
+      String unpacked = unused(target, "/root/unpacked");
+      lines.add("mkdir %1$s && tar -xf %2$s -C %1$s".formatted(unpacked, place));
+      String directory = UnixPaths.resolve(unpacked, copy.entry());
+      lines.add("cp -a %s %s".formatted(DockerCommandLine.quote(directory), DIRECTORY));
+    }
+    lines.add("systemctl start docker");
+    return lines;
+  }
+
+  // ---- The last resort
+
+  @Override
+  public RepairWay revive(
+      DataCopy copy, Set<String> gone, Function<DataCopy, List<RepairStep>> prepare) {
+    RepairWay way =
+        copy.kind() == DataCopy.Kind.IN_USE ? force(copy, prepare) : restore(copy, gone);
+    return mayAutolock && !way.steps().isEmpty()
+        ? RepairWay.note(
+                "%s It is on if this prints a line on the real manager: %s"
+                    .formatted(DockerFlaws.AUTOLOCK_UNKNOWN, DockerFlaws.AUTOLOCK_TEST))
+            .then(way)
+        : way;
+  }
+
+  private RepairWay force(DataCopy copy, Function<DataCopy, List<RepairStep>> prepare) {
+    String name = copy.machine();
+    var steps = new ArrayList<>(prepare.apply(copy));
+    boolean hasRun =
+        inventory.groups().stream().anyMatch(group -> group.group() == copy.version().group());
+    if (!hasRun) {
+      // A restored manager that is the only one in its log needs no more than a start.
+      return RepairWay.of(steps);
+    } else if (machine(name).saved().orElseThrow().hasAutolock()) {
+      return withAutolock(name);
+    } else if (absences(copy, false).stream().anyMatch(absence -> absence.remedy().isEmpty())
+        || world.member(name).filter(raft -> raft.configuration().voters().isEmpty()).isPresent()) {
+      return RepairWay.NONE;
+    }
+    steps.add(
+        new RepairStep(
+            RepairStep.Kind.LAST_RESORT,
+            "force a new cluster on " + name,
+            name,
+            List.of(SwarmRepair.FORCE)));
+    return RepairWay.of(steps);
+  }
+
+  private static RepairWay withAutolock(String name) {
+    var notes = new ArrayList<String>();
+    notes.add("do not force a new cluster on %s. %s".formatted(name, DockerFlaws.AUTOLOCK));
+    notes.addAll(DockerFlaws.WAYS_WITH_AUTOLOCK);
+    return new RepairWay(notes, List.of());
+  }
+
+  /** A backup works only at the address that its log has. */
+  private RepairWay restore(DataCopy copy, Set<String> gone) {
+    SwarmCopies.Backup backup = copies.backup(copy);
+    String target = backup.origin();
+    if (!backup.unlockKey().isEmpty() && !backup.isAlone()) {
+      return RepairWay.note(
+          copy.describe() + " was made with autolock, so it cannot be forced after a restore");
+    }
+    var steps = new ArrayList<RepairStep>();
+    var lines = new ArrayList<String>();
+    if (gone.contains(target)) {
+      lines.add("replace %s  # a new machine with its name and address".formatted(target));
+    } else if (!machine(target).powered()) {
+      steps.add(RepairStep.start(target));
+    }
+    lines.addAll(putBack(copy, target));
+    if (!backup.isAlone()) {
+      lines.add(SwarmRepair.FORCE);
+    }
+    steps.add(
+        new RepairStep(RepairStep.Kind.LAST_RESORT, "restore " + copy.describe(), target, lines));
+    if (!backup.unlockKey().isEmpty()) {
+      steps.add(unlock(target, backup.unlockKey(), true));
+    }
+    return RepairWay.of(steps);
+  }
+
+  @Override
+  public RepairWay rebuild(Quorum group, Set<String> gone) {
+    return new SwarmRebuild(world, inventory, copies, group, gone).way();
+  }
+}
