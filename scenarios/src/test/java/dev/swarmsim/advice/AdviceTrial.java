@@ -85,7 +85,11 @@ final class AdviceTrial {
     // Kubernetes evicts the pods of a lost node after five minutes.
     cluster.pass(7 * MINUTE);
     Survey after = survey();
-    boolean gaveUp = after.clusters() == 0 && String.join("\n", last).contains(NO_WAY);
+    // An etcd that has begun empty may take writes, although no way leads back to the objects.
+    boolean gaveUp =
+        after.clusters() <= 1
+            && after.objects().isEmpty()
+            && String.join("\n", last).contains(NO_WAY);
     if (gaveUp) {
       judgeSurrender(String.join("\n", last));
     } else {

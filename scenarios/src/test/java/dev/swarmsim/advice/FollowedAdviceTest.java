@@ -40,6 +40,7 @@ class FollowedAdviceTest {
     "SWARM, 76, a restored manager shares its node id with a machine that is off",
     "SWARM, 189, a backup was restored on another machine than its own",
     "SWARM, 622, a forced manager would remove those that have more",
+    "SWARM, 10128, a new swarm lacks as many writes as the original",
     "STATIC_PODS, 117, the peer port of one member is closed for good",
     "STATIC_PODS, 166, a member keeps its data inside its container",
     "STATIC_PODS, 219, two members that are off would start without their data",

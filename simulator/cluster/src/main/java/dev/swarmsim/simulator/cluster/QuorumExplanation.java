@@ -106,9 +106,28 @@ final class QuorumExplanation {
     } else if (group.up().contains(name)) {
       return "runs, but has no data directory";
     }
+    boolean hasCopy =
+        inventory.copies().stream()
+            .anyMatch(
+                copy -> copy.machine().equals(name) && copy.version().group() == group.group());
     return otherCluster(name)
         .map(other -> other + ", but still counts as a voter of this one")
-        .orElse("has no data of this cluster, so a restart does not help");
+        .or(() -> errorOf(name).map(error -> "cannot use its data: " + error))
+        .orElse(
+            (hasCopy
+                    ? "has only data with which its member cannot continue"
+                    : "has no data of this cluster")
+                + ", so a restart does not help");
+  }
+
+  private Optional<String> errorOf(String name) {
+    return cluster.view().names().contains(name) && cluster.view().holdsMember(name)
+        ? cluster
+            .diagnosis()
+            .ofNode(name)
+            .filter(reason -> reason.kind() != FactReason.Kind.NODE_CUT_OFF)
+            .map(reason -> reason.clause(words))
+        : Optional.empty();
   }
 
   private List<String> states(QuorumMember.Voter voter) {
@@ -164,14 +183,14 @@ final class QuorumExplanation {
           "the cluster on %s has begun empty, and lacks the earlier objects"
               .formatted(Prose.list(shown.reach())),
           "a member that starts without its data begins another cluster",
-          goals().orElse("see below"));
+          (planner.isAccident(shown) ? "" : "nothing, if you have meant that; otherwise ")
+              + goals().orElse("see below"));
     } else if (!group.isReached()) {
       return new Conclusion(
           "no write commits, and no leader can be elected",
           rule(),
           isKept
-              ? "%s; with %d more, the quorum is back, and none of its writes is lost"
-                  .formatted(goals().orElse(withoutCommand()), group.need() - group.reach().size())
+              ? revival()
               : "too few have their data for a quorum; " + goals().orElse("see below"));
     } else if (group.rival().isPresent()) {
       boolean isOneGroup = group.rival().get().group() == group.group();
@@ -186,7 +205,7 @@ final class QuorumExplanation {
               : "a forced, restored or new cluster does not stop the members of the old one",
           isOneGroup
               ? "copy the data of both sides, and switch off the side that you give up"
-              : "keep the cluster of %s, which lacks no more writes than the other; %s"
+              : "keep the cluster of %s: %s"
                   .formatted(group.leaderName(), goals().orElse(withoutCommand())));
     }
     return cluster
@@ -206,7 +225,11 @@ final class QuorumExplanation {
         "a write needs a leader, the disks of a quorum, and a server that responds",
         obstacle.kind() == FactReason.Kind.NO_LEADER
             ? goals().orElse("wait for the election")
-            : goals().orElse("repair that, or wait if it is starting")
+            : goals()
+                    .orElse(
+                        obstacle.kind() == FactReason.Kind.NO_API_SERVER
+                            ? "wait if one is starting, or repair that"
+                            : "repair that by hand")
                 + "; the quorum is there, so do not force a new cluster");
   }
 
@@ -218,17 +241,41 @@ final class QuorumExplanation {
             : "and %d more may fail".formatted(spare);
     String whole =
         group.votes().size() < RepairGuide.TOLERANT_VOTERS
-            ? "add voters, for which no machine is free now"
+            ? "add machines, since only three voters survive a failure"
             : "nothing";
     return new Conclusion(
         "writes commit, " + margin,
         rule(),
-        goals().orElse(group.reach().size() < group.votes().size() ? withoutCommand() : whole));
+        goals()
+            .orElse(
+                group.reach().size() < group.votes().size() || curable() < group.votes().size()
+                    ? withoutCommand()
+                    : whole));
   }
 
-  private static String withoutCommand() {
-    return "wait, or repair what is named above; if a machine does not recover, switch it off, and"
-        + " ask again";
+  /** Counts the voters that take part, or will after the steps. */
+  private long curable() {
+    return inventory.dataOfVoters(group).stream()
+        .filter(
+            data ->
+                planner.absences(data, group).stream().allMatch(one -> one.remedy().isPresent()))
+        .count();
+  }
+
+  private String revival() {
+    if (curable() < group.need()) {
+      return goals().map(goals -> goals + "; then ").orElse("") + withoutCommand();
+    }
+    return "%s; with %d more, the quorum is back, and none of its writes is lost"
+        .formatted(goals().orElse(withoutCommand()), group.need() - group.reach().size());
+  }
+
+  /** A machine is only given up if another has the data too. */
+  private String withoutCommand() {
+    return "wait if a machine is starting, or repair by hand what is named above"
+        + (curable() > 0
+            ? "; if that is impossible, switch that machine off, and treat it as gone"
+            : "");
   }
 
   // ---- The steps

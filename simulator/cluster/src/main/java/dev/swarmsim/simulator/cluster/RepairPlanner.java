@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * Chooses the next steps from any state to one cluster that takes writes. Its rules, in order:
  *
  * <ol>
- *   <li>A group that commits is kept. Of several, that is the one that lacks the fewest writes.
+ *   <li>A group that commits is kept. Of several, that is the original, or else the one that lacks
+ *       the fewest writes.
  *   <li>Otherwise a group is brought back, if enough of its voters have their data.
  *   <li>Only otherwise is a cluster forced or restored, from the copy that lacks the fewest writes.
  * </ol>
@@ -48,6 +49,10 @@ final class RepairPlanner {
     this.guide = guide;
     this.inventory = guide.inventory();
     this.machines = new MachineAbsences(cluster.infrastructure(), guide.ports());
+  }
+
+  boolean isAccident(Quorum group) {
+    return guide.isAccident(group.group());
   }
 
   Inventory inventory() {
@@ -182,7 +187,10 @@ final class RepairPlanner {
   }
 
   private Optional<Quorum> kept(Set<String> gone) {
-    Comparator<Quorum> byLoss = Comparator.comparingInt(group -> inventory.lacks(group).size());
+    Comparator<Quorum> byLoss =
+        Comparator.comparingLong(this::seniority)
+            .thenComparingInt(group -> inventory.lacks(group).size())
+            .thenComparingInt(group -> -group.reach().size());
     return inventory.committing().stream()
         .filter(group -> !isImpostor(group, gone))
         .min(byLoss)
@@ -194,6 +202,15 @@ final class RepairPlanner {
                     .min(byLoss));
   }
 
+  /** Of two clusters that share no data, the earlier one counts, unless it has no objects. */
+  private long seniority(Quorum group) {
+    return isUsed(group) ? inventory.journal().root(group.group()) : Long.MAX_VALUE;
+  }
+
+  private boolean isUsed(Quorum group) {
+    return !inventory.journal().objects(DataVersion.latest(group.group())).isEmpty();
+  }
+
   private boolean canReturn(Quorum group, Set<String> gone) {
     List<DataCopy> voters = voters(group, gone);
     return voters.size() >= group.need()
@@ -201,17 +218,18 @@ final class RepairPlanner {
   }
 
   /**
-   * Returns whether a group has begun empty, and must give way to the data of another cluster. One
-   * that was begun on purpose and has objects does not give way to a mere backup.
+   * Returns whether a group has begun empty, and must give way to the data of an earlier cluster.
+   * One that was begun on purpose and has objects does not give way to a mere backup.
    */
   private boolean isImpostor(Quorum group, Set<String> gone) {
     WriteJournal journal = inventory.journal();
-    boolean isUsed = !journal.objects(DataVersion.latest(group.group())).isEmpty();
+    boolean isUsed = isUsed(group);
     return guide.isAccident(group.group())
         || sources(gone)
-            .filter(copy -> journal.root(copy.version().group()) != journal.root(group.group()))
+            .filter(copy -> journal.root(copy.version().group()) < journal.root(group.group()))
             .filter(copy -> !isUsed || copy.member().isPresent())
-            .filter(copy -> inventory.lacks(copy.version()).size() < inventory.lacks(group).size())
+            .filter(copy -> !journal.objects(copy.version()).isEmpty())
+            .filter(copy -> inventory.lacks(copy.version()).size() <= inventory.lacks(group).size())
             .anyMatch(copy -> isRevivable(copy, gone));
   }
 
@@ -348,7 +366,16 @@ final class RepairPlanner {
 
   private RepairWay lastResort(Set<String> gone) {
     RepairWay refusals = RepairWay.NONE;
+    WriteJournal journal = inventory.journal();
+    List<Long> impostors =
+        inventory.groups().stream()
+            .filter(group -> isImpostor(group, gone))
+            .map(group -> journal.root(group.group()))
+            .toList();
     for (DataCopy copy : sources(gone).toList()) {
+      if (impostors.contains(journal.root(copy.version().group()))) {
+        continue;
+      }
       RepairWay way = revive(copy, gone);
       if (way.steps().isEmpty()) {
         refusals = refusals.then(way);
@@ -369,15 +396,16 @@ final class RepairPlanner {
             .findFirst()
             .orElse(cluster.view().names().getFirst());
     RepairWay blind = guide.withoutCopy(former);
-    if (!blind.steps().isEmpty()) {
+    if (!blind.steps().isEmpty() || inventory.groups().isEmpty()) {
       return blind;
     }
     return RepairWay.note(
             sources(gone).findAny().isEmpty()
-                ? "no way is known: no machine that is left has the data, and no backup has it"
+                ? "no way is known: no machine that is left has usable data, and no backup has any"
                 : "no way is known that the simulation can follow; erase none of these: "
                     + Prose.list(sources(gone).map(DataCopy::describe).toList()))
-        .then(refusals);
+        .then(refusals)
+        .then(blind);
   }
 
   /** Returns what the machines of a way need before a copy can pass between them. */
@@ -422,7 +450,7 @@ final class RepairPlanner {
             .toList();
     return new RepairWay(
         List.of(
-            "%s these acknowledged writes, which you must repeat: %s".formatted(subject, named),
+            "%s these acknowledged writes: %s".formatted(subject, named),
             holders.isEmpty()
                 ? "no copy that is left has them"
                 : "some or all of them are in " + Prose.list(holders)),

@@ -269,7 +269,7 @@ final class ExplainQuorumTest {
     type("backup m1; " + write);
     assertFalse(explain("quorum").contains(loss));
     type("crash m2 m3; crash m1");
-    assertSays("lacks these acknowledged writes, which you must repeat: " + loss + "\n");
+    assertSays("lacks these acknowledged writes: " + loss + "\n");
   }
 
   @Test
@@ -289,6 +289,7 @@ final class ExplainQuorumTest {
       delimiter = '|',
       value = {
         "mv DIR/etcd.yaml /tmp | mv /tmp/etcd.yaml",
+        "mv DIR/../pki/etcd/server.crt /root; reboot | cp /root/server.crt",
         "rm DIR/etcd.yaml | kubeadm init phase etcd local",
         "sed -i s/--client-ca-file/--client-ca/ DIR/kube-apiserver.yaml | control-plane apiserver",
         "sed -i s#dir=/var/lib/etcd#dir=/var/lib/ectd# DIR/etcd.yaml | --data-dir=/var/lib/etcd#"
@@ -311,6 +312,53 @@ final class ExplainQuorumTest {
       follow(way);
     }
     type("kubectl get configmap kept && kubectl create configmap late");
+  }
+
+  @Test
+  void swarmThatAWorkerHasBegunGivesWayToTheOriginal() throws ScenarioException {
+    form(SWARM);
+    type("docker service create -d --name shop nginx");
+    run("w1", "docker swarm leave; docker swarm init; echo x | docker config create a -");
+    run("w1", "echo x | docker config create b -");
+    assertSays("there are two clusters", "let w1 leave");
+    followAdvice();
+    assertTolerant();
+    assertTrue(type("docker service ls").contains("shop"));
+  }
+
+  @Test
+  void resetKeepsTheOldDataAndAUsersOwnStaticPod() throws ScenarioException {
+    form(KUBERNETES + ", static-pods: true");
+    run(
+        "cp2",
+        "kubectl run mine --image nginx --dry-run=client -o yaml >"
+            + " /etc/kubernetes/manifests/mine.yaml");
+    type(
+        "ssh m2 mv /etc/kubernetes/manifests/etcd.yaml /tmp; sleep 60; ssh m2 rm -r"
+            + " /var/lib/etcd/member/wal");
+    assertSays("reset m2", "kubectl delete pod -n kube-system --force");
+    followAdvice();
+    assertTolerant();
+    type("kubectl get pod mine-m2 && ssh m2 test -f /var/lib/etcd.old/member/snap/db");
+  }
+
+  @Test
+  void quotaBelowTheLiveDataIsRaised() throws ScenarioException {
+    form(KUBERNETES);
+    type("etcd-quota 16k");
+    followAdvice();
+    assertTolerant();
+  }
+
+  @Test
+  void managerWithAnExpiredCertificateJoinsAgain() throws ScenarioException {
+    form(SWARM);
+    type("docker swarm update --cert-expiry 1h; docker swarm ca --rotate -d; sleep 60; crash m3");
+    stage.runTo(stage.nowNanos() + 7_500 * SECOND);
+    type("restart m3");
+    assertSays("m3 cannot use its data: the certificate of m3 has expired");
+    followAdvice();
+    assertTolerant();
   }
 
   @Test

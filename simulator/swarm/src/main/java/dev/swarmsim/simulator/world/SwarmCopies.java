@@ -90,8 +90,14 @@ public final class SwarmCopies {
               "",
               new DataVersion(
                   QuorumMember.number(node.group()), Math.max(applied, machine.commit().index())),
-              Optional.of(new MemberId(node.raftId()))));
+              Optional.of(new MemberId(node.raftId())).filter(id -> !hasExpired(machine))));
     }
+  }
+
+  /** Returns whether a manager that does not run has a certificate with which it never will. */
+  public boolean hasExpired(Machine machine) {
+    return world.objects(machine.hostname()).isEmpty()
+        && machine.certificate().filter(own -> !own.isValidAt(world.nowNanos())).isPresent();
   }
 
   private void addFiles(Machine machine) {

@@ -131,6 +131,11 @@ public final class EtcdPod {
   /** Deletes the manifest and its data directory, as {@code kubeadm reset} does. */
   public void uninstall() {
     delete(flags.map(one -> one.text(EtcdFlags.DATA_DIR)).orElse(EtcdFlags.DEFAULT_DATA_DIR));
+    removeManifest();
+  }
+
+  /** Forgets the manifest, and keeps the data. */
+  public void removeManifest() {
     flags = Optional.empty();
     reportChange();
   }

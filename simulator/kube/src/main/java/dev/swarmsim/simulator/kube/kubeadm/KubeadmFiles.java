@@ -10,6 +10,8 @@ import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Writes and reads the files that kubeadm leaves on one machine. */
 public record KubeadmFiles(Infrastructure infrastructure, String machine, HostFiles host) {
@@ -111,6 +113,22 @@ public record KubeadmFiles(Infrastructure infrastructure, String machine, HostFi
     }
     add(PlaneProgram.API_SERVER.manifest(), GoYaml.of(manifests().of(PlaneProgram.API_SERVER)));
     writeEtcd(etcd);
+  }
+
+  /** Returns the missing certificates and keys that another file has, each with that file. */
+  public SortedMap<String, String> displacedCredentials() {
+    var found = new TreeMap<String, String>();
+    for (String pair : PAIRS) {
+      for (String name : List.of(pair + ".crt", pair + ".key")) {
+        if (read(Credentials.DIRECTORY + name).isEmpty()) {
+          host.store().paths("/").stream()
+              .filter(path -> read(path).equals(Optional.of(Credentials.content(name))))
+              .findFirst()
+              .ifPresent(path -> found.put(Credentials.DIRECTORY + name, path));
+        }
+      }
+    }
+    return found;
   }
 
   /** Sets flags in etcd's manifest. One that is missing or unusable is written again. */

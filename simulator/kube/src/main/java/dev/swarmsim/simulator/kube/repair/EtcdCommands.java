@@ -9,12 +9,13 @@ import dev.swarmsim.simulator.repair.StoredFiles;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The procedures for etcd on one control plane, with the files and static pods of kubeadm. */
 public record EtcdCommands(KubeSoftware cluster, String machine) {
   public static final String UPLOAD = "kubeadm init phase upload-certs --upload-certs";
   public static final String TOKEN = "kubeadm token create --print-join-command --certificate-key ";
-  public static final String RESET = "kubeadm reset --force --skip-phases remove-etcd-member";
+  static final String RESET = "kubeadm reset --force --skip-phases remove-etcd-member";
 
   static final String UNFORCE = "sed -i '/--force-new-cluster/d' ";
   static final Line AWAIT_API =
@@ -47,7 +48,7 @@ public record EtcdCommands(KubeSoftware cluster, String machine) {
   }
 
   /** Copies a data directory to one beside it. */
-  public String save(String directory) {
+  String save(String directory) {
     return "mkdir %2$s && cp -a %1$s/member %2$s"
         .formatted(quote(directory), quote(unused(directory + "." + RepairGuide.SAVED)));
   }
@@ -130,6 +131,35 @@ public record EtcdCommands(KubeSoftware cluster, String machine) {
         "until [ \"$(%s member list | wc -l)\" -eq 1 ]; do sleep 5; done".formatted(etcdctl()),
         "waits until etcd lists only %s. That can take more than a minute, and errors are normal until then"
             .formatted(machine));
+  }
+
+  /** Returns where {@link #reset} leaves a copy of kubeadm's files. */
+  String savedFiles() {
+    return unused("/root/kubernetes." + RepairGuide.SAVED);
+  }
+
+  /** Prepares it for a join, and deletes nothing of which there is no copy. */
+  public List<Line> reset() {
+    String usual = EtcdFlags.DEFAULT_DATA_DIR;
+    return List.of(
+        new Line(
+            "cp -a %s %s".formatted(KubeadmFiles.DIRECTORY, savedFiles()),
+            "a copy, since the reset deletes manifests and keys"),
+        new Line(RESET, "this stops its pods, and leaves the data of etcd"),
+        new Line(
+            "mkdir -p %1$s && mv -T %1$s %2$s".formatted(usual, unused(usual + ".old")),
+            "a join needs this directory empty"));
+  }
+
+  /** kubeadm finds the members of etcd by their pods, which outlive a node by about a minute. */
+  public static Line forgetPods(List<String> machines) {
+    return new Line(
+        machines.stream()
+            .map(name -> quote("etcd-" + name))
+            .collect(
+                Collectors.joining(
+                    " ", "kubectl delete pod -n kube-system --force --ignore-not-found ", "")),
+        "or a join may call these lost members, and fail");
   }
 
   /** Returns the lines that let machines join as control planes, one after the other. */

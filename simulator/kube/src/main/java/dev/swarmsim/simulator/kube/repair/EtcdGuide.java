@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.repair;
 
 import static dev.swarmsim.simulator.kube.repair.EtcdCommands.quote;
 
+import dev.swarmsim.kubernetes.etcd.DatabaseFile;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
@@ -91,6 +92,13 @@ final class EtcdGuide implements RepairGuide {
     String first = group.reach().getFirst();
     var steps = new ArrayList<RepairStep>();
     if (new EtcdSpace(cluster).isAlarmed()) {
+      if (new EtcdSpace(cluster).file(first).quotaBytes() < DatabaseFile.DEFAULT_QUOTA_BYTES) {
+        steps.add(
+            RepairStep.mild(
+                "raise the quota",
+                first,
+                "etcd-quota 2g  # short for --quota-backend-bytes on each member"));
+      }
       steps.add(
           RepairStep.mild(
               "free space in etcd",
@@ -99,8 +107,7 @@ final class EtcdGuide implements RepairGuide {
               "sleep 2",
               "etcdctl defrag  # on each member",
               "sleep 2",
-              "etcdctl disarm  # short for etcdctl alarm disarm; raise the quota if the alarm"
-                  + " returns"));
+              "etcdctl disarm  # short for etcdctl alarm disarm"));
     }
     List<StaleCache> stale = StaleCache.all(cluster);
     // A restarted API server would reconnect its clients, which keep their outdated caches.

@@ -2,14 +2,19 @@ package dev.swarmsim.simulator.kube.repair;
 
 import static dev.swarmsim.simulator.kube.repair.EtcdCommands.quote;
 
+import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.etcd.EtcdPeer;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.KubeadmNode;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
+import dev.swarmsim.simulator.kube.kubeadm.KubeadmFiles;
+import dev.swarmsim.simulator.kube.kubeadm.ManifestDirectory;
+import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.repair.DataCopy;
 import dev.swarmsim.simulator.repair.Inventory;
 import dev.swarmsim.simulator.repair.RepairGuide;
@@ -57,15 +62,12 @@ final class EtcdRebuild {
     return cluster.infrastructure().machine(name).powered();
   }
 
+  private ObjectCache objects() {
+    return cluster.etcd().group(group.group()).history().committed().objects();
+  }
+
   private boolean isListed(String name) {
-    return cluster
-        .etcd()
-        .group(group.group())
-        .history()
-        .committed()
-        .objects()
-        .find(ApiKind.NODE, "", name)
-        .isPresent();
+    return objects().find(ApiKind.NODE, "", name).isPresent();
   }
 
   /** Returns the machines that are no workers, and have no vote that counts. */
@@ -78,7 +80,10 @@ final class EtcdRebuild {
 
   private int missingVoters() {
     int oddSize = (group.votes().size() - 1) | 1;
-    return Math.max(RepairGuide.TOLERANT_VOTERS, oddSize) - staying.size();
+    // A second voter adds a way to fail, so it is only worth it on the way to three.
+    boolean canGrow = staying.size() + others().size() >= RepairGuide.TOLERANT_VOTERS;
+    return (canGrow ? Math.max(RepairGuide.TOLERANT_VOTERS, oddSize) : group.votes().size())
+        - staying.size();
   }
 
   List<String> replaceable() {
@@ -140,26 +145,46 @@ final class EtcdRebuild {
         .isPresent();
   }
 
-  /** A reset empties only the directory in the manifest, and a join needs the usual one empty. */
   private RepairStep reset(String name) {
     var lines = new ArrayList<String>();
-    String usual = EtcdFlags.DEFAULT_DATA_DIR;
-    EtcdPod pod = cluster.node(name).etcdPod();
-    boolean isEmptied =
-        pod.flags().map(flags -> flags.text(EtcdFlags.DATA_DIR)).orElse(usual).equals(usual)
-            && pod.started().isPresent()
-            && inventory.inUse(name).filter(copy -> copy.place().equals(usual)).isPresent();
-    if (pod.hasData(usual) && !isEmptied && cluster.hasStaticPods()) {
-      String aside = new EtcdCommands(cluster, name).unused(usual + ".old");
-      lines.add(
-          "mv -T %s %s  # keeps this data, which would stop the join"
-              .formatted(usual, quote(aside)));
-    } else if (pod.hasData(usual) && !isEmptied) {
-      lines.add(
-          EtcdCommands.RESET + "  # empties the directory in use; the next one empties " + usual);
+    if (cluster.hasStaticPods()) {
+      lines.addAll(EtcdGuide.texts(new EtcdCommands(cluster, name).reset()));
+    } else {
+      lines.add(EtcdCommands.RESET + "  # this stops its pods");
+      String usual = EtcdFlags.DEFAULT_DATA_DIR;
+      EtcdPod pod = cluster.node(name).etcdPod();
+      if (pod.hasData(usual)
+          && pod.flags()
+              .filter(flags -> !flags.text(EtcdFlags.DATA_DIR).equals(usual))
+              .isPresent()) {
+        lines.add(EtcdCommands.RESET + "  # the first has emptied another directory than " + usual);
+      }
     }
-    lines.add(EtcdCommands.RESET + "  # this stops its pods");
     return new RepairStep(RepairStep.Kind.MEMBERSHIP, "reset " + name, name, lines);
+  }
+
+  /** Returns the lines that put back the user's own static pods, which a reset has deleted. */
+  private List<String> ownPods(String name) {
+    Optional<KubeadmNode> own = cluster.node(name).kubeadm();
+    if (own.isEmpty()) {
+      return List.of();
+    }
+    String saved = new EtcdCommands(cluster, name).savedFiles() + "/manifests";
+    var lines = new ArrayList<String>();
+    for (String path : ManifestDirectory.manifestsIn(own.get().files(), KubeadmFiles.MANIFESTS)) {
+      try {
+        if (!PlaneProgram.isPod(ManifestDirectory.read(own.get().files(), path))) {
+          String copy =
+              "cp %s %s"
+                  .formatted(
+                      quote(path.replace(KubeadmFiles.MANIFESTS, saved)), KubeadmFiles.MANIFESTS);
+          lines.add("ssh %s %s  # your own static pod".formatted(name, quote(copy)));
+        }
+      } catch (IllegalArgumentException unusable) {
+        // No kubelet has run it, and the copy keeps it.
+      }
+    }
+    return lines;
   }
 
   private String etcdctl() {
@@ -230,7 +255,22 @@ final class EtcdRebuild {
                 .formatted(etcdctl(), member.hexId(), url.get(), member.peerUrl()));
       }
     }
+    List<String> former =
+        others().stream()
+            .filter(name -> objects().find(ApiKind.POD, "kube-system", "etcd-" + name).isPresent())
+            .toList();
+    if (!former.isEmpty()) {
+      lines.add(EtcdCommands.forgetPods(former).text());
+    }
     lines.addAll(EtcdCommands.join(joining));
+    if (cluster.hasStaticPods()) {
+      lines.add(
+          "for node in %s; do ssh $node 'mkdir -p /root/.kube && cp /etc/kubernetes/admin.conf /root/.kube/config'; done  # for kubectl there"
+              .formatted(String.join(" ", joining)));
+    }
+    joining.stream()
+        .filter(name -> !gone.contains(name))
+        .forEach(name -> lines.addAll(ownPods(name)));
     return new RepairStep(
         onlyGrows ? RepairStep.Kind.GROWTH : RepairStep.Kind.MEMBERSHIP,
         "let %s join".formatted(Prose.list(joining)),

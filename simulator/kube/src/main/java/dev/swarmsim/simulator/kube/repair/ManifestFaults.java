@@ -54,6 +54,8 @@ public final class ManifestFaults {
               "repair that file; journalctl -u kubelet shows the error"),
           "",
           List.of());
+    } else if (own.isControlPlane() && !files.displacedCredentials().isEmpty()) {
+      files.displacedCredentials().forEach(this::addDisplaced);
     } else if (own.isControlPlane()) {
       read();
     }
@@ -75,6 +77,16 @@ public final class ManifestFaults {
 
   private void add(Conclusion conclusion, String goal, List<String> lines) {
     faults.add(new Fault(conclusion, goal, lines));
+  }
+
+  private void addDisplaced(String path, String found) {
+    add(
+        new Conclusion(
+            "the control plane on %s cannot start without %s".formatted(machine, path),
+            "that file is now " + found,
+            "put it back"),
+        "put " + path + " back",
+        List.of("cp %s %s".formatted(quote(found), path), "systemctl restart kubelet"));
   }
 
   private void read() {
@@ -199,7 +211,7 @@ public final class ManifestFaults {
   private void replace(PlaneProgram program, String path, Conclusion conclusion) {
     var lines = new ArrayList<>(install(program));
     if (!lines.isEmpty()) {
-      lines.addFirst(moveAway(path) + "  # keeps your changes");
+      lines.addFirst(moveAway(path) + "  # only this copy keeps your changes");
     }
     add(conclusion, "replace " + fileName(program), lines);
   }

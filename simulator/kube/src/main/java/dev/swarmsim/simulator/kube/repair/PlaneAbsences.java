@@ -49,7 +49,10 @@ record PlaneAbsences(KubeSoftware cluster, String machine) {
   boolean leadsTo(String directory) {
     Optional<EtcdFlags> flags =
         node().isStaticPod(KubeNode.ETCD)
-            ? new ManifestFaults(cluster, machine).etcd().map(StaticPodFile::etcdFlags)
+            ? new ManifestFaults(cluster, machine)
+                .etcd()
+                .map(StaticPodFile::etcdFlags)
+                .or(node().etcdPod()::flags)
             : node().etcdPod().flags();
     return flags.filter(own -> own.text(EtcdFlags.DATA_DIR).equals(directory)).isPresent();
   }
@@ -130,7 +133,7 @@ record PlaneAbsences(KubeSoftware cluster, String machine) {
     if (!flags.text(EtcdFlags.DATA_DIR).equals(directory)) {
       found.add(
           absence(
-              "has its data in %s, but etcd.yaml leads to another directory".formatted(directory),
+              "has its data in %s, so etcd.yaml must lead there".formatted(directory),
               "lead etcd on %s to its data",
               redirect(manifest, path, directory)));
     }
@@ -154,7 +157,7 @@ record PlaneAbsences(KubeSoftware cluster, String machine) {
                 : "; s# path: %s$# path: %s#".formatted(volume, directory));
     return List.of(
         "sed -i '%s' %s".formatted(script, quote(path)),
-        "sleep 5  # until the etcd with the wrong directory has ended");
+        "sleep 20  # time for an etcd with the wrong directory to end");
   }
 
   /** Returns why its programs fail or wait, although its files are right. */

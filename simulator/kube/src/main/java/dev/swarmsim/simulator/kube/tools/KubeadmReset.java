@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.machine.CommandConsole;
 import dev.swarmsim.simulator.machine.UnconfiguredService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +37,7 @@ final class KubeadmReset {
     boolean isMember =
         node.role() == KubeNode.Role.CONTROL_PLANE && node.etcdPod().flags().isPresent();
     return (isMember && skipped.isEmpty() ? leaveEtcd(run) : ToolRun.done())
-        .thenRun(() -> cleanUp(run));
+        .thenRun(() -> cleanUp(run, !skipped.isEmpty()));
   }
 
   private static boolean isConfirmed(ToolRun run) {
@@ -92,7 +93,13 @@ final class KubeadmReset {
         .orElseGet(ToolRun::done);
   }
 
-  private static void cleanUp(ToolRun run) {
+  /**
+   * The phase that removes the member also deletes its data. Without static pods no command could
+   * do that later, so there the data always goes.
+   */
+  private static void cleanUp(ToolRun run, boolean skipsEtcd) {
+    Consumer<EtcdPod> uninstall =
+        skipsEtcd && run.cluster().hasStaticPods() ? EtcdPod::removeManifest : EtcdPod::uninstall;
     KubeNode node = run.node();
     run.print("[reset] Stopping the kubelet service");
     run.print(
@@ -105,7 +112,7 @@ final class KubeadmReset {
             () -> {
               node.unconfiguredService().ifPresent(UnconfiguredService::stop);
               var unused = node.host().powerOff();
-              run.etcd().find(run.machine()).ifPresent(EtcdPod::uninstall);
+              run.etcd().find(run.machine()).ifPresent(uninstall);
               run.cluster().assign(run.machine(), KubeNode.Role.NONE);
             });
   }

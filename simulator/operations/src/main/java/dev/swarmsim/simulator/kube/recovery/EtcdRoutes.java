@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The steps of each way back to a quorum, for the files and static pods of kubeadm. Each command
@@ -109,15 +110,19 @@ final class EtcdRoutes {
         .forEach(
             lost -> attempt.deleteNode(base, lost, "its pods are replaced about a minute later"));
     for (String other : others) {
-      attempt.type(
-          other,
-          "a copy, since it may have writes that %s lacks".formatted(base),
-          commands(other).save(dataDirectory(other)));
-      attempt.type(
-          other, "its etcd belongs to the old cluster; this stops its pods", EtcdCommands.RESET);
+      attempt.instruct(
+          "etcd on %s belongs to the old cluster. Keep its data, which may have writes that %s lacks"
+              .formatted(other, base));
+      commands(other).reset().forEach(line -> attempt.type(other, line.comment(), line.command()));
       if (isNode(other)) {
         attempt.deleteNode(base, other, "a node that is Ready cannot join again");
       }
+    }
+    List<String> former = Stream.concat(down.stream(), others.stream()).toList();
+    if (!former.isEmpty()) {
+      type(List.of(EtcdCommands.forgetPods(former)));
+    }
+    for (String other : others) {
       showJoin("on " + other);
       join(List.of(other));
     }

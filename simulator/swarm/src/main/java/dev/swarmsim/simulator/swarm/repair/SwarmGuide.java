@@ -250,12 +250,20 @@ final class SwarmGuide implements RepairGuide {
         : way;
   }
 
+  @Override
+  public RepairWay withoutCopy(String machine) {
+    return RepairWay.note("docker swarm init begins a new, empty swarm");
+  }
+
   private RepairWay force(DataCopy copy, Function<DataCopy, List<RepairStep>> prepare) {
     String name = copy.machine();
     var steps = new ArrayList<>(prepare.apply(copy));
     boolean hasRun =
         inventory.groups().stream().anyMatch(group -> group.group() == copy.version().group());
-    if (!hasRun) {
+    if (copies.hasExpired(machine(name))) {
+      return RepairWay.note(
+          "the certificate of %s has expired, so its manager cannot start".formatted(name));
+    } else if (!hasRun) {
       // A restored manager that is the only one in its log needs no more than a start.
       return RepairWay.of(steps);
     } else if (machine(name).saved().orElseThrow().hasAutolock()) {

@@ -173,7 +173,7 @@ final class SwarmRebuild {
     } else if (store.get(ObjectKind.NODE, saved.get().nodeId()).isEmpty()) {
       return Optional.of("the swarm has no such node");
     } else if (saved.get().raftId() != 0) {
-      return Optional.of("the Raft log there has no vote, or cannot be read");
+      return Optional.of("the manager there has no vote, or cannot start");
     } else if (copies.error(name).isPresent() || new Troubles(world).isLocked(name)) {
       return Optional.of("the swarm component there cannot start");
     }
@@ -231,7 +231,12 @@ final class SwarmRebuild {
   /** Former managers return first, then free machines join, and then workers are promoted. */
   private List<RepairStep> joins(List<Machine> strays) {
     int oddSize = (group.votes().size() - 1) | 1;
-    int missing = Math.max(RepairGuide.TOLERANT_VOTERS, oddSize) - voters.size();
+    // A second voter adds a way to fail, so it is only worth it on the way to three.
+    boolean canGrow =
+        world.machines().all().stream().filter(Machine::up).count() >= RepairGuide.TOLERANT_VOTERS;
+    int target =
+        canGrow || group.votes().size() == 2 ? Math.max(RepairGuide.TOLERANT_VOTERS, oddSize) : 1;
+    int missing = target - voters.size();
     var steps = new ArrayList<RepairStep>();
     List<Machine> free =
         world.machines().all().stream()
