@@ -74,10 +74,10 @@ class CalmPageTest {
       assertEquals(List.of(), browser.accessibilityFindings());
       browser.clickText("Explain the quorum");
       browser.awaitText("#invitation", "Bring the quorum back");
-      browser.clickText("Restart m");
+      browser.clickText("Start m");
       page.passUntil(
           "document.getElementById('invitation').innerText.includes('one more failure')");
-      browser.clickText("Restart m");
+      browser.clickText("Start m");
       page.passUntil("document.getElementById('invitation').innerText.includes('Go back in time')");
       browser.clickText("Go back in time");
       browser.awaitText(".time-note", "in the past");
