@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
+import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -67,6 +68,26 @@ public final class VolumeMatching {
   public static boolean isFor(Tree volume, Tree claim) {
     return claimKey(volume).equals(claim.key())
         && volume.text("spec.claimRef.uid", claim.uid()).equals(claim.uid());
+  }
+
+  /**
+   * Returns a claim of a pod whose volume was deleted between two writes of their binding. As in
+   * Kubernetes, the binder skips such a volume, and the phase Bound keeps it, so the claim stays
+   * pending for good.
+   */
+  public static Optional<Tree> halfBoundClaim(Tree pod, ObjectCache objects) {
+    return Pods.claims(pod).stream()
+        .flatMap(name -> objects.find(ApiKind.CLAIM, pod.namespace(), name).stream())
+        .filter(claim -> !claim.has("spec.volumeName"))
+        .filter(
+            claim ->
+                objects.all(ApiKind.VOLUME).stream()
+                    .anyMatch(
+                        volume ->
+                            volume.isDeleting()
+                                && volume.text("status.phase").equals("Bound")
+                                && isFor(volume, claim)))
+        .findFirst();
   }
 
   public static Quantity requested(Tree claim) {

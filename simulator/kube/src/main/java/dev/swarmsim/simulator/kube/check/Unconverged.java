@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.check;
 
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.control.DiskUse;
+import dev.swarmsim.kubernetes.control.VolumeMatching;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
@@ -92,13 +93,15 @@ public record Unconverged(ObjectCache objects, List<PodHost> healed) {
                     one.host().name() + " runs a pod that does not exist"));
   }
 
+  /** While the scheduler waits for a binding, it writes no condition. */
   private Stream<String> pods() {
     return Stream.concat(
         objects.podsOn("").stream()
             .flatMap(
                 pod ->
                     unless(
-                        !Conditions.find(pod, "PodScheduled").isEmpty(),
+                        !Conditions.find(pod, "PodScheduled").isEmpty()
+                            || VolumeMatching.halfBoundClaim(pod, objects).isPresent(),
                         "the scheduler has not seen a pod")),
         healed.stream()
             .flatMap(host -> objects.podsOn(host.name()).stream().flatMap(pod -> pod(host, pod))));

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.explain;
 
+import dev.swarmsim.kubernetes.control.VolumeMatching;
 import dev.swarmsim.kubernetes.object.Conditions;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
@@ -69,6 +70,7 @@ record PodDiagnosis(
     } else if (Pods.node(pod).isEmpty()) {
       return plane()
           .cause(KubeNode.SCHEDULER, Kind.UNSCHEDULED)
+          .or(() -> halfBound(pod))
           .or(() -> unscheduled(pod).map(cause -> amended(pod, withObstacle(pod, cause))));
     }
     return cluster
@@ -143,6 +145,19 @@ record PodDiagnosis(
   private UnitCause amended(Tree pod, UnitCause cause) {
     return new UnitCause(
         cause.kind(), new StatefulReasons(cluster.objects()).amend(pod, cause.conclusion()));
+  }
+
+  private Optional<UnitCause> halfBound(Tree pod) {
+    return VolumeMatching.halfBoundClaim(pod, cluster.objects())
+        .map(
+            claim ->
+                new UnitCause(
+                    Kind.UNPLACED,
+                    "Pending, because the volume of its claim %s was deleted while it was being bound"
+                        .formatted(claim.name()),
+                    "a volume that is being deleted is not bound, and keeps its place until the"
+                        + " claim is gone",
+                    "delete the claim, and then the pod"));
   }
 
   private static Optional<UnitCause> unscheduled(Tree pod) {
