@@ -177,8 +177,13 @@ final class AdviceTrial {
     if (!after.forgotten().isEmpty()) {
       faults.add("forgotten replicas: " + after.forgotten());
     }
+    // A cluster that began empty has no part of the original, so its size is no measure of that.
+    boolean isComparable =
+        mostInOneMember.contains(BrokenCluster.WEB) || !after.objects().contains(BrokenCluster.WEB);
     // With autolock, Docker cannot force the member that has the most.
-    if (mostInOneMember.size() > after.objects().size() && cluster.unlockKeys.isEmpty()) {
+    if (isComparable
+        && mostInOneMember.size() > after.objects().size()
+        && cluster.unlockKeys.isEmpty()) {
       harms.add("a member had " + mostInOneMember + ", but only " + after.objects() + " are kept");
     }
   }

@@ -44,7 +44,15 @@ class FollowedAdviceTest {
     "STATIC_PODS, 117, the peer port of one member is closed for good",
     "STATIC_PODS, 166, a member keeps its data inside its container",
     "STATIC_PODS, 219, two members that are off would start without their data",
-    "STATIC_PODS, 370, the only etcd runs on a machine that was reset"
+    "STATIC_PODS, 370, the only etcd runs on a machine that was reset",
+    "STATIC_PODS, 10164, a member has only an outdated directory beside an intact voter",
+    "KUBERNETES, 1062, an etcd that began empty has no namespace for a write",
+    "SWARM, 1010, two new swarms commit beside the original",
+    "SWARM, 2042, a forced manager only needs a start, and has all writes",
+    "SWARM, 2309, a forced manager is at an address that no peer calls",
+    "SWARM, 2341, a forced manager that is off would remove those that have more",
+    "SWARM, 1249, a forced manager that does not run would remove those that have more",
+    "STATIC_PODS, 1179, an etcd that began empty has a quorum, and has never been written to"
   })
   void rareStateIsRepaired(Damage damage, long seed, String state) {
     assertRight(AdviceTrial.run(damage, seed));

@@ -2,7 +2,10 @@ package dev.swarmsim.advice;
 
 import static dev.swarmsim.advice.BrokenCluster.SECOND;
 
+import dev.swarmsim.simulator.cluster.QuorumTracker;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
+import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +30,7 @@ record Survey(
     boolean fact = cluster.stage.facts().writable();
     boolean log = cluster.logPromisesWrites();
     String probe = "probe-" + cluster.stage.nowNanos() / SECOND + "-";
+    Optional<String> otherGroup = otherGroupInFacts(cluster);
     var steady = new boolean[] {true};
     cluster.stage.afterEachEvent(
         () -> steady[0] = steady[0] && cluster.stage.facts().writable() == fact);
@@ -36,7 +40,7 @@ record Survey(
     Optional<String> disagreement =
         steady[0] && (fact != writes || log != writes)
             ? Optional.of("writable: %s, log: %s, write: %s".formatted(fact, log, writes))
-            : Optional.empty();
+            : otherGroup;
     steady[0] = false;
     var views = new HashSet<List<String>>();
     var objects = new TreeSet<>(writes ? cluster.acknowledged : Set.<String>of());
@@ -63,6 +67,20 @@ record Survey(
         objects,
         writes ? forgotten(cluster, writers.getFirst(), objects) : List.of(),
         disagreement);
+  }
+
+  /** Says so if the facts of conditions are about another group than the log and the drawing. */
+  private static Optional<String> otherGroupInFacts(BrokenCluster cluster) {
+    Quorum shown = new QuorumTracker(cluster.stage.view()).quorum();
+    Facts facts = cluster.stage.facts();
+    boolean differs =
+        !facts.leader().equals(Optional.of(shown.leaderName()))
+            || facts.managers() != shown.votes().size();
+    return shown.leader().isPresent() && differs
+        ? Optional.of(
+            "facts: %s leads %d, log: %s leads %s"
+                .formatted(facts.leader(), facts.managers(), shown.leaderName(), shown.voters()))
+        : Optional.empty();
   }
 
   private static List<String> write(BrokenCluster cluster, String probe) {

@@ -104,7 +104,7 @@ final class QuorumExplanation {
     if (Collections.frequency(group.voters(), name) > 1) {
       return "has joined again, and its dead former member still counts as one more";
     } else if (group.up().contains(name)) {
-      return "runs, but has no data directory";
+      return inventory.inUse(name).isPresent() ? "is up" : "runs, but has no data directory";
     }
     boolean hasCopy =
         inventory.copies().stream()

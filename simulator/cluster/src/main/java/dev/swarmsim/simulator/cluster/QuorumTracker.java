@@ -51,7 +51,7 @@ public final class QuorumTracker {
 
   private List<String> live = List.of();
   private List<Seen> kept = List.of();
-  private RaftGroupTable groups = new RaftGroupTable(List.of(), this::connected);
+  private RaftGroupTable groups = new RaftGroupTable(List.of(), this::connected, this::standing);
   private Quorum quorum = Quorum.NONE;
 
   private record Joining(String group, long untilNanos) {}

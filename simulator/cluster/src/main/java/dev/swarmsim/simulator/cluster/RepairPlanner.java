@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.cluster;
 
-import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.repair.Absence;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Chooses the next steps from any state to one cluster that takes writes. Its rules, in order:
@@ -32,23 +30,26 @@ import java.util.stream.Stream;
  *   <li>Only otherwise is a cluster forced or restored, from the copy that lacks the fewest writes.
  * </ol>
  *
- * <p>Data that the kept group lacks is copied before anything else. Nobody can know whether a
- * machine that is off will start, so there is a second way, for the case that none does.
+ * <p>Data that the kept group lacks is copied before anything else. A machine that is off may never
+ * start again, so a second way does without those.
  */
 final class RepairPlanner {
-  /** The most writes that are named. */
-  private static final int MAX_WRITES = 20;
-
   private final SimCluster cluster;
   private final RepairGuide guide;
   private final Inventory inventory;
   private final MachineAbsences machines;
+  private final DataChoice choice;
+  private final DataAtRisk risk;
 
   RepairPlanner(SimCluster cluster, RepairGuide guide) {
     this.cluster = cluster;
     this.guide = guide;
     this.inventory = guide.inventory();
     this.machines = new MachineAbsences(cluster.infrastructure(), guide.ports());
+    this.choice =
+        new DataChoice(
+            cluster, guide, inventory, (copy, gone) -> !revive(copy, gone).steps().isEmpty());
+    this.risk = new DataAtRisk(cluster.infrastructure(), guide, inventory);
   }
 
   boolean isAccident(Quorum group) {
@@ -60,7 +61,7 @@ final class RepairPlanner {
   }
 
   RepairPlan plan() {
-    Optional<Quorum> kept = kept(Set.of());
+    Optional<Quorum> kept = choice.kept(Set.of());
     RepairWay first = way(Set.of());
     if (first.steps().stream().anyMatch(step -> isOn(step.machine()))
         && !first.has(RepairStep.Kind.START)) {
@@ -73,7 +74,7 @@ final class RepairPlanner {
     while (ifGone.has(RepairStep.Kind.START)) {
       List<RepairStep> more =
           ifGone.steps().stream().filter(step -> step.kind() == RepairStep.Kind.START).toList();
-      starts = starts.then(RepairWay.of(more));
+      starts = starts.then(RepairWay.of(more.stream().map(step -> guarded(step, kept)).toList()));
       more.forEach(step -> gone.add(step.machine()));
       ifGone = way(gone);
     }
@@ -86,6 +87,21 @@ final class RepairPlanner {
     return onlyStarts
         ? new RepairPlan(kept, first, List.copyOf(gone), ifGone)
         : new RepairPlan(kept, first, List.of(), RepairWay.NONE);
+  }
+
+  /** A machine that would remove the members of the kept group starts without its network. */
+  private RepairStep guarded(RepairStep start, Optional<Quorum> kept) {
+    return kept.filter(group -> guide.wouldRemove(start.machine(), group)).isPresent()
+        ? startUnplugged(start.machine(), "remove the other managers")
+        : start;
+  }
+
+  private static RepairStep startUnplugged(String machine, String danger) {
+    List<String> lines =
+        List.of(
+            "isolate %s  # unplugs it, or it would %s".formatted(machine, danger),
+            "restart " + machine);
+    return new RepairStep(RepairStep.Kind.START, "start " + machine, machine, lines);
   }
 
   /** Offers new machines in place of former members, once nothing else is left to do. */
@@ -103,7 +119,7 @@ final class RepairPlanner {
   }
 
   private RepairWay way(Set<String> gone) {
-    Optional<Quorum> kept = kept(gone);
+    Optional<Quorum> kept = choice.kept(gone);
     if (kept.isEmpty()) {
       return lastResort(gone);
     }
@@ -111,7 +127,7 @@ final class RepairPlanner {
     DataVersion version = DataVersion.latest(group.group());
     var urgent = new ArrayList<RepairStep>();
     var absences = new ArrayList<Absence>();
-    for (DataCopy data : voters(group, gone)) {
+    for (DataCopy data : choice.voters(group, gone)) {
       List<Absence> own = absences(data, group);
       absences.addAll(own);
       if (group.votes().size() > 1 && guide.startsWithWrongData(data)) {
@@ -122,10 +138,11 @@ final class RepairPlanner {
         remedies(absences).stream()
             .filter(step -> step.kind() != RepairStep.Kind.START || !starts(urgent, step.machine()))
             .toList();
+    List<RepairStep> givenUp = guide.beforeContact(group);
     RepairWay way =
-        loss("the cluster lacks", version, gone)
-            .then(saves(version))
-            .then(RepairWay.of(guide.beforeContact(group)))
+        risk.loss("the cluster lacks", version, gone)
+            .then(risk.saves(version))
+            .then(RepairWay.of(givenUp))
             .then(RepairWay.of(urgent))
             .then(RepairWay.of(rest));
     if (!group.isReached() || !absences.isEmpty()) {
@@ -134,7 +151,7 @@ final class RepairPlanner {
       return way.then(RepairWay.of(List.of(waitOn(group, "wait for the election"))));
     }
     // A restart or an unlock can undo what the managers know of a node, so members change later.
-    RepairWay mild = RepairWay.of(guide.unblock(group)).then(ofNodes(group));
+    RepairWay mild = RepairWay.of(guide.unblock(group)).then(ofNodes(group, givenUp));
     if (cluster.writeObstacle().filter(RepairPlanner::isOfLinks).isPresent()) {
       mild = mild.then(RepairWay.of(List.of(machines.heal())));
     }
@@ -156,11 +173,7 @@ final class RepairPlanner {
       return remedies;
     }
     var steps = new ArrayList<>(remedies);
-    List<String> lines =
-        List.of(
-            "isolate %s  # unplugs it, or it would join with the wrong data".formatted(machine),
-            "restart " + machine);
-    steps.set(0, new RepairStep(RepairStep.Kind.START, "start " + machine, machine, lines));
+    steps.set(0, startUnplugged(machine, "join with the wrong data"));
     steps.add(RepairStep.mild("connect %s again", machine, "heal all"));
     return steps;
   }
@@ -178,91 +191,6 @@ final class RepairPlanner {
     return obstacle.kind() == FactReason.Kind.LINKS_SLOW;
   }
 
-  // ---- Which data is kept
-
-  private List<DataCopy> voters(Quorum group, Set<String> gone) {
-    return inventory.dataOfVoters(group).stream()
-        .filter(data -> !gone.contains(data.machine()))
-        .toList();
-  }
-
-  private Optional<Quorum> kept(Set<String> gone) {
-    Comparator<Quorum> byLoss =
-        Comparator.comparingLong(this::seniority)
-            .thenComparingInt(group -> inventory.lacks(group).size())
-            .thenComparingInt(group -> -group.reach().size());
-    return inventory.committing().stream()
-        .filter(group -> !isImpostor(group, gone))
-        .min(byLoss)
-        .or(
-            () ->
-                inventory.groups().stream()
-                    .filter(group -> !group.isReached() && !isImpostor(group, gone))
-                    .filter(group -> canReturn(group, gone))
-                    .min(byLoss));
-  }
-
-  /** Of two clusters that share no data, the earlier one counts, unless it has no objects. */
-  private long seniority(Quorum group) {
-    return isUsed(group) ? inventory.journal().root(group.group()) : Long.MAX_VALUE;
-  }
-
-  private boolean isUsed(Quorum group) {
-    return !inventory.journal().objects(DataVersion.latest(group.group())).isEmpty();
-  }
-
-  private boolean canReturn(Quorum group, Set<String> gone) {
-    List<DataCopy> voters = voters(group, gone);
-    return voters.size() >= group.need()
-        && voters.stream().anyMatch(data -> cluster.view().servesClients(data.machine()));
-  }
-
-  /**
-   * Returns whether a group has begun empty, and must give way to the data of an earlier cluster.
-   * One that was begun on purpose and has objects does not give way to a mere backup.
-   */
-  private boolean isImpostor(Quorum group, Set<String> gone) {
-    WriteJournal journal = inventory.journal();
-    boolean isUsed = isUsed(group);
-    return guide.isAccident(group.group())
-        || sources(gone)
-            .filter(copy -> journal.root(copy.version().group()) < journal.root(group.group()))
-            .filter(copy -> !isUsed || copy.member().isPresent())
-            .filter(copy -> !journal.objects(copy.version()).isEmpty())
-            .filter(copy -> inventory.lacks(copy.version()).size() <= inventory.lacks(group).size())
-            .anyMatch(copy -> isRevivable(copy, gone));
-  }
-
-  private boolean isRevivable(DataCopy copy, Set<String> gone) {
-    return !revive(copy, gone).steps().isEmpty()
-        || inventory.groups().stream()
-            .anyMatch(group -> group.group() == copy.version().group() && canReturn(group, gone));
-  }
-
-  /** Returns the copies, those first that lack the least and are the easiest to use. */
-  private Stream<DataCopy> sources(Set<String> gone) {
-    return inventory.copies().stream()
-        .filter(copy -> !gone.contains(copy.machine()))
-        .filter(copy -> !guide.isAccident(copy.version().group()))
-        .sorted(
-            Comparator.comparingInt((DataCopy copy) -> inventory.lacks(copy.version()).size())
-                .thenComparing(copy -> copy.kind() != DataCopy.Kind.NAMED && !isOn(copy.machine()))
-                .thenComparing(DataCopy::kind)
-                .thenComparingLong(copy -> -copy.version().group())
-                .thenComparingLong(copy -> -copy.version().position())
-                .thenComparing(this::lastEntry, Comparator.reverseOrder()));
-  }
-
-  private LogPosition lastEntry(DataCopy copy) {
-    return copy.kind() == DataCopy.Kind.IN_USE
-        ? cluster
-            .view()
-            .member(copy.machine())
-            .map(raft -> raft.log().last())
-            .orElse(LogPosition.ORIGIN)
-        : LogPosition.ORIGIN;
-  }
-
   // ---- Mild steps
 
   /** Returns why a voter of a group that has its data takes no part. */
@@ -275,7 +203,7 @@ final class RepairPlanner {
       found.removeIf(absence -> absence.remedy().isEmpty());
     }
     found.addAll(guide.absences(data, group.isReached()));
-    List<String> peers = voters(group, Set.of()).stream().map(DataCopy::machine).toList();
+    List<String> peers = choice.voters(group, Set.of()).stream().map(DataCopy::machine).toList();
     boolean isAtFault = !takesPart || (group.isReached() && group.reach().containsAll(peers));
     if (isOn(name)
         && isAtFault
@@ -308,9 +236,15 @@ final class RepairPlanner {
     return found;
   }
 
-  private RepairWay ofNodes(Quorum group) {
+  /** A machine that has just given up its state runs again, but may still be cut off. */
+  private RepairWay ofNodes(Quorum group, List<RepairStep> givenUp) {
     var absences = new ArrayList<Absence>();
-    cluster.view().names().forEach(name -> absences.addAll(absencesOfNode(name, group)));
+    for (String name : cluster.view().names()) {
+      boolean isDone = givenUp.stream().anyMatch(step -> step.machine().equals(name));
+      absencesOfNode(name, group).stream()
+          .filter(one -> !isDone || one.remedy().equals(Optional.of(machines.heal())))
+          .forEach(absences::add);
+    }
     return RepairWay.of(remedies(absences));
   }
 
@@ -321,34 +255,6 @@ final class RepairPlanner {
         .distinct()
         .sorted(Comparator.comparing(RepairStep::kind))
         .toList();
-  }
-
-  /** Copies the data in use that has more than a version, since a repair may erase it. */
-  private RepairWay saves(DataVersion kept) {
-    var steps = new ArrayList<RepairStep>();
-    for (DataCopy copy : inventory.copies()) {
-      boolean isAtRisk =
-          copy.kind() == DataCopy.Kind.IN_USE
-              && isOn(copy.machine())
-              && inventory.hasMoreThan(copy, kept)
-              && !isSaved(copy);
-      List<String> lines = isAtRisk ? guide.save(copy) : List.of();
-      if (!lines.isEmpty()) {
-        steps.add(
-            RepairStep.mild("copy the data of %s", copy.machine(), lines.toArray(String[]::new)));
-      }
-    }
-    return RepairWay.of(steps);
-  }
-
-  /** A user's own backup does not count, since the next one may overwrite it. */
-  private boolean isSaved(DataCopy inUse) {
-    return inventory.copies().stream()
-        .filter(copy -> copy.kind() != DataCopy.Kind.IN_USE)
-        .filter(copy -> copy.place().contains(RepairGuide.SAVED))
-        .filter(
-            copy -> copy.kind() == DataCopy.Kind.NAMED || copy.machine().equals(inUse.machine()))
-        .anyMatch(copy -> !inventory.hasMoreThan(inUse, copy.version()));
   }
 
   // ---- The last resort
@@ -369,10 +275,10 @@ final class RepairPlanner {
     WriteJournal journal = inventory.journal();
     List<Long> impostors =
         inventory.groups().stream()
-            .filter(group -> isImpostor(group, gone))
+            .filter(group -> choice.isImpostor(group, gone))
             .map(group -> journal.root(group.group()))
             .toList();
-    for (DataCopy copy : sources(gone).toList()) {
+    for (DataCopy copy : choice.sources(gone).toList()) {
       if (impostors.contains(journal.root(copy.version().group()))) {
         continue;
       }
@@ -383,9 +289,9 @@ final class RepairPlanner {
         return RepairWay.of(List.of(RepairStep.start(copy.machine()))).then(way);
       } else {
         return refusals
-            .then(cost(copy, gone))
+            .then(risk.cost(copy, gone))
             .then(access(copy, way))
-            .then(saves(copy.version()))
+            .then(risk.saves(copy.version()))
             .then(way);
       }
     }
@@ -400,10 +306,10 @@ final class RepairPlanner {
       return blind;
     }
     return RepairWay.note(
-            sources(gone).findAny().isEmpty()
+            choice.sources(gone).findAny().isEmpty()
                 ? "no way is known: no machine that is left has usable data, and no backup has any"
                 : "no way is known that the simulation can follow; erase none of these: "
-                    + Prose.list(sources(gone).map(DataCopy::describe).toList()))
+                    + Prose.list(choice.sources(gone).map(DataCopy::describe).toList()))
         .then(refusals)
         .then(blind);
   }
@@ -418,42 +324,5 @@ final class RepairPlanner {
       }
     }
     return RepairWay.of(steps);
-  }
-
-  private RepairWay cost(DataCopy copy, Set<String> gone) {
-    if (!guide.knowsWrites()) {
-      return RepairWay.note("this loses the writes that " + copy.machine() + " lacks");
-    }
-    return inventory.lacks(copy.version()).isEmpty()
-        ? RepairWay.note(
-            "%s has each acknowledged write; a real cluster does not tell you that"
-                .formatted(copy.describe()))
-        : loss(copy.describe() + " lacks", copy.version(), gone);
-  }
-
-  /** Names the writes that a version lacks, and the copies that have any of them. */
-  private RepairWay loss(String subject, DataVersion version, Set<String> gone) {
-    List<String> writes = inventory.lacks(version);
-    if (writes.isEmpty()) {
-      return RepairWay.NONE;
-    }
-    String named =
-        String.join(", ", writes.subList(0, Math.min(MAX_WRITES, writes.size())))
-            + (writes.size() > MAX_WRITES
-                ? ", and %d more".formatted(writes.size() - MAX_WRITES)
-                : "");
-    List<String> holders =
-        inventory.copies().stream()
-            .filter(copy -> !gone.contains(copy.machine()) && inventory.hasMoreThan(copy, version))
-            .map(DataCopy::describe)
-            .distinct()
-            .toList();
-    return new RepairWay(
-        List.of(
-            "%s these acknowledged writes: %s".formatted(subject, named),
-            holders.isEmpty()
-                ? "no copy that is left has them"
-                : "some or all of them are in " + Prose.list(holders)),
-        List.of());
   }
 }

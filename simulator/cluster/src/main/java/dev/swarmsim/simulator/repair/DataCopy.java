@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param machine empty for a {@link Kind#NAMED} backup
  * @param place its path, or its name
  * @param entry its path inside an archive; empty if the place is none
- * @param member the member that can continue with it, as it has forgotten nothing
+ * @param member the member that can continue with it, without a risk to committed writes
  */
 public record DataCopy(
     Kind kind,

@@ -55,6 +55,11 @@ public interface RepairGuide {
     return false;
   }
 
+  /** Returns whether a machine would remove the members of a group, once they reach it. */
+  default boolean wouldRemove(String machine, Quorum group) {
+    return false;
+  }
+
   /** Returns the steps without which another cluster would harm a group once it reaches that. */
   default List<RepairStep> beforeContact(Quorum group) {
     return List.of();

@@ -10,7 +10,10 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.scheduler.model.NodeSpec.Role;
 import dev.swarmsim.simulator.cluster.KeptFacts;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
 import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.kube.etcd.EtcdGroup;
 import dev.swarmsim.simulator.kube.etcd.EtcdGroups;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.node.PodHost;
@@ -18,11 +21,13 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -39,11 +44,21 @@ final class KubeFacts extends KeptFacts {
 
   private final KubeSoftware cluster;
   private final Infrastructure infrastructure;
+  private final Supplier<Optional<Quorum>> committing;
 
   KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) {
     super(infrastructure.changes());
     this.cluster = cluster;
     this.infrastructure = infrastructure;
+    this.committing =
+        infrastructure
+            .changes()
+            .keep(
+                EnumSet.of(WorldPart.MACHINES),
+                () -> {
+                  RaftGroupTable table = new KubeWritePath(cluster).groups();
+                  return Optional.of(table.shown()).filter(table::commits);
+                });
   }
 
   /** Returns the targets, with the leader of one program. */
@@ -102,10 +117,16 @@ final class KubeFacts extends KeptFacts {
     return cluster.liveMembers().stream().filter(name -> raft(name).role() == role);
   }
 
-  /** Returns the running voters of the group that the cluster shows. */
-  private List<String> liveVoters() {
+  /** Returns the group that commits, as the log does, or else the one whose objects are shown. */
+  private EtcdGroup group() {
     EtcdGroups etcd = cluster.etcd();
-    List<EtcdPeer> voters = etcd.shown().table().voters();
+    return etcd.areSeveral()
+        ? committing.get().map(one -> etcd.group(one.group())).orElseGet(etcd::shown)
+        : etcd.shown();
+  }
+
+  private List<String> liveVoters() {
+    List<EtcdPeer> voters = group().table().voters();
     return cluster.liveMembers().stream()
         .map(name -> cluster.node(name).etcd().orElseThrow())
         .filter(
@@ -175,8 +196,9 @@ final class KubeFacts extends KeptFacts {
 
   @Override
   public Optional<String> leader() {
-    EtcdGroups etcd = cluster.etcd();
-    return etcd.leaderOf(etcd.shown())
+    return cluster
+        .etcd()
+        .leaderOf(group())
         .map(EtcdMember::machine)
         .or(() -> withRole(Effect.Role.LEADER).findFirst());
   }
@@ -193,7 +215,7 @@ final class KubeFacts extends KeptFacts {
 
   @Override
   public long term() {
-    long highest = cluster.etcd().shown().highestTerm();
+    long highest = group().highestTerm();
     for (String name : cluster.liveMembers()) {
       highest = Math.max(highest, raft(name).term());
     }
@@ -202,7 +224,7 @@ final class KubeFacts extends KeptFacts {
 
   @Override
   public int managers() {
-    return cluster.etcd().shown().table().voters().size();
+    return group().table().voters().size();
   }
 
   @Override

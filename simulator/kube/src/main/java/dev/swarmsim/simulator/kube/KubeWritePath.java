@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable.Standing;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.WritePath;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
@@ -32,6 +33,14 @@ record KubeWritePath(KubeSoftware cluster) implements WritePath {
   @Override
   public long group(String node) {
     return cluster.node(node).etcd().orElseThrow().group().history().number();
+  }
+
+  @Override
+  public Standing standing(String node) {
+    if (cluster.etcd().isStray(node)) {
+      return Standing.UNUSED;
+    }
+    return cluster.etcd().isOutsider(node) ? Standing.OUTSIDER : Standing.REGULAR;
   }
 
   @Override

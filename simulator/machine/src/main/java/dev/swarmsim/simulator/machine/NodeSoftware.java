@@ -25,7 +25,10 @@ public interface NodeSoftware {
     return programs();
   }
 
-  /** Returns a service that is installed, but is none of the {@link #programs} for now. */
+  /**
+   * Returns a service that is installed, but is none of the {@link #programs} until it is
+   * configured.
+   */
   default Optional<UnconfiguredService> unconfiguredService() {
     return Optional.empty();
   }

@@ -90,6 +90,23 @@ final class ExplainQuorumTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"true", "kill m3", "pause m3", "stop m3", "crash m3"})
+  void forcedManagerNeverGetsToRemoveThoseWithMoreWrites(String fault) throws ScenarioException {
+    form(SWARM);
+    type("isolate m3");
+    run("m3", "docker swarm init --force-new-cluster");
+    run("m3", "docker service create -d --name minor --replicas 0 nginx");
+    type("for s in a b; do docker service create -d --name $s --replicas 0 nginx; done; " + fault);
+
+    for (int round = 0; round < 3 && !explain("quorum").contains("to change: nothing"); round++) {
+      followAdvice();
+    }
+
+    assertTolerant();
+    assertEquals("a\nb\n", type("docker service ls --format '{{.Name}}'"));
+  }
+
+  @ParameterizedTest
   @MethodSource("clusters")
   void commandsLeadFromALostQuorumToThreeVoters(String cluster) throws ScenarioException {
     form(cluster);

@@ -9,6 +9,8 @@ import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.Connectivity;
 import dev.swarmsim.simulator.cluster.EngineClient;
+import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.docker.DockerCli;
@@ -43,6 +45,7 @@ import dev.swarmsim.simulator.world.node.SavedNode;
 import dev.swarmsim.simulator.world.node.SnapshotCache;
 import dev.swarmsim.simulator.world.node.TransactionCache;
 import dev.swarmsim.simulator.world.traffic.MachineTraffic;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -76,6 +79,7 @@ public class SimWorld implements Connectivity, Environment {
   private final SiteInjector site;
   private final Backups backups;
   private final Supplier<Optional<FactReason>> writeObstacle;
+  private final Supplier<Quorum> shownGroup;
 
   private ControlQuota quota = ControlQuota.NONE;
   private TieBreak tieBreak = TieBreak.BY_ID;
@@ -87,6 +91,10 @@ public class SimWorld implements Connectivity, Environment {
     this.infrastructure = new Infrastructure(plan.infrastructure());
     this.injectors = new Injectors(infrastructure);
     this.writeObstacle = Writability.watch(new SwarmWritePath(this));
+    this.shownGroup =
+        infrastructure
+            .changes()
+            .keep(EnumSet.of(WorldPart.MACHINES), () -> new SwarmWritePath(this).groups().shown());
     this.groups = new RaftGroups(streams().stream("member-ids"));
     this.settings = plan.settings();
     this.members = plan.members();
@@ -452,9 +460,17 @@ public class SimWorld implements Connectivity, Environment {
     return machines.named(name);
   }
 
-  /** Returns the leader of the highest term, whether or not it still reaches a quorum. */
+  /**
+   * Returns the leader of the highest term, whether or not it still reaches a quorum. Terms of
+   * different groups cannot be compared, so the group that the log shows comes first.
+   */
   public Optional<String> leader() {
-    return daemons.leader();
+    return shownOfSeveral().leader().map(QuorumMember::name).or(daemons::leader);
+  }
+
+  /** Returns the group that the log shows; {@link Quorum#NONE} while there has been only one. */
+  Quorum shownOfSeveral() {
+    return groups.areSeveral() ? shownGroup.get() : Quorum.NONE;
   }
 
   /** Returns what stops a client's write; empty if nothing does. */

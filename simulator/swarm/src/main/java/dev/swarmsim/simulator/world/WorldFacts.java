@@ -17,20 +17,17 @@ import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.host.RunningTasks;
 import dev.swarmsim.simulator.scenario.expression.Fact;
-import dev.swarmsim.simulator.time.WorldPart;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.CommittedState;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /**
  * Supplies the facts for a scenario's conditions.
@@ -41,7 +38,6 @@ import java.util.function.Supplier;
 public final class WorldFacts extends KeptFacts {
   private final SimWorld world;
   private final WorldTargets targets;
-  private final Supplier<Quorum> shownGroup;
 
   /** The last counts by service name, since a condition may be evaluated after every event. */
   private final Map<String, TaskCounts> counted = new HashMap<>();
@@ -67,11 +63,6 @@ public final class WorldFacts extends KeptFacts {
     super(world.queue().changes());
     this.world = world;
     this.targets = new WorldTargets(world);
-    this.shownGroup =
-        world
-            .queue()
-            .changes()
-            .keep(EnumSet.of(WorldPart.MACHINES), () -> new SwarmWritePath(world).groups().shown());
   }
 
   @Override
@@ -344,7 +335,7 @@ public final class WorldFacts extends KeptFacts {
 
   /** Returns the state of the group that commits, or else of the newest one. */
   private Optional<CommittedState> committed() {
-    Quorum shown = world.groups().areSeveral() ? shownGroup.get() : Quorum.NONE;
+    Quorum shown = world.shownOfSeveral();
     return world
         .groups()
         .newestState(shown.isReached() ? shown.reach()::contains : world::isManager);

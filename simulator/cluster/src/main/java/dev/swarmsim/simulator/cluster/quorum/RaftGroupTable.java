@@ -44,11 +44,6 @@ public final class RaftGroupTable {
     this.standings = standings;
   }
 
-  /** Creates a table whose groups are all regular. */
-  public RaftGroupTable(List<QuorumMember> members, BiPredicate<String, String> connected) {
-    this(members, connected, machine -> Standing.REGULAR);
-  }
-
   public List<QuorumMember> members() {
     return members;
   }

@@ -36,7 +36,12 @@ public interface WritePath {
     for (String node : liveMembers()) {
       live.add(QuorumMember.of(node, group(node), member(node), Member::address));
     }
-    return new RaftGroupTable(live, this::connected);
+    return new RaftGroupTable(live, this::connected, this::standing);
+  }
+
+  /** Returns what the group of a live member is to the clients. */
+  default RaftGroupTable.Standing standing(String node) {
+    return RaftGroupTable.Standing.REGULAR;
   }
 
   /** Returns whether messages pass between two different members in both directions. */

@@ -169,6 +169,11 @@ public final class EtcdGroups {
     return Collections.unmodifiableList(groups);
   }
 
+  /** Returns whether a restore, a forced start or an empty one has ever begun another group. */
+  public boolean areSeveral() {
+    return groups.size() > 1;
+  }
+
   /** Returns the group whose objects the cluster shows. */
   public EtcdGroup shown() {
     return groups.get(events.shown().number() - 1);

@@ -173,17 +173,18 @@ public final class EtcdPod {
   }
 
   /**
-   * A data directory that is no outdated copy.
+   * A data directory that etcd has written, as opposed to a copy of one.
    *
-   * @param canContinue false if it records the removal of its member, or if that has got further
-   *     with another directory
+   * @param isRemoved whether it records the removal of its member
+   * @param isOutdated whether its member has got further with another directory
    */
   public record Original(
       String path,
       EtcdGroup group,
       EtcdPeer self,
       long revision,
-      boolean canContinue,
+      boolean isRemoved,
+      boolean isOutdated,
       boolean isOpen) {}
 
   public List<Original> originals() {
@@ -198,7 +199,8 @@ public final class EtcdPod {
                         data.group(),
                         data.self(),
                         data.revision(),
-                        !data.isRemoved() && data.revision() >= furthest(data.self().number()),
+                        data.isRemoved(),
+                        data.revision() < furthest(data.self().number()),
                         userOf(data).isPresent())));
     return found;
   }

@@ -35,7 +35,7 @@ public record EmptyStart(List<String> machines, List<String> copies, boolean sta
                     + " machine"
                 : ""),
         copies.isEmpty()
-            ? "restore a snapshot"
+            ? "restore a snapshot, if you have one"
             : "reset no machine, and delete nothing: the data is in %s%s; %s, or restore from one of these"
                 .formatted(
                     Quantities.names(copies),

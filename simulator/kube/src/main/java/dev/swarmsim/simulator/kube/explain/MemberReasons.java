@@ -69,18 +69,6 @@ record MemberReasons(KubeSoftware cluster) {
     return lines.stream();
   }
 
-  /** Returns what brings back a lost quorum. */
-  String remedyForQuorum() {
-    String forced =
-        "copy the data directories, and start etcd on a survivor with --force-new-cluster, or"
-            + " restore a snapshot";
-    return cluster.etcd().shown().table().voters().stream()
-        .filter(voter -> !voter.isStarted())
-        .findFirst()
-        .map(voter -> "start the member on %s; or %s".formatted(name(voter), forced))
-        .orElse("start or reconnect a control plane; if none can return, " + forced);
-  }
-
   /** Returns the effect of expired certificates, in files or in running programs. */
   Optional<Conclusion> ofCertificates() {
     List<String> expired =

@@ -161,7 +161,7 @@ public record PlaneOutlook(KubeSoftware cluster) {
                       cluster.facts().managersReachable(),
                       Quantities.count(cluster.facts().managers(), "member"),
                       needed()),
-              new MemberReasons(cluster).remedyForQuorum()));
+              "bring the quorum back; explain quorum has the commands"));
     } else if (!commits()) {
       return new SpaceReasons(cluster)
           .alarm()

@@ -98,6 +98,8 @@ public final class PlaneEvents {
       infrastructure.changes().report(WorldPart.OBJECTS);
       publish(listener -> listener.committed(change));
     }
+    // Whether the cluster is writable depends on its namespaces, which are only now the new ones.
+    infrastructure.changes().report(WorldPart.MACHINES);
   }
 
   /** Returns whether a client is found for the first time not to have noticed a history. */

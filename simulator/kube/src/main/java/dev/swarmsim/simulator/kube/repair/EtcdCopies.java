@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kube.repair;
 
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdFiles;
@@ -18,18 +19,16 @@ import java.util.Set;
 
 /** Finds each copy of etcd's data: data directories, files of snapshots, and named backups. */
 final class EtcdCopies {
-  /** Where the files of a container are, which end with it. */
-  private static final String CONTAINERS = "/run/containers/";
-
   private final List<DataCopy> all = new ArrayList<>();
 
   /** The copies that are snapshots, with a checksum. Looked up only. */
   private final Set<DataCopy> snapshots = new HashSet<>();
 
-  EtcdCopies(KubeSoftware cluster) {
+  EtcdCopies(KubeSoftware cluster, RaftGroupTable groups) {
+    var resumable = new ResumableDirectories(cluster, groups);
     for (KubeNode node : cluster.nodes()) {
       String name = node.host().name();
-      cluster.etcd().find(name).ifPresent(pod -> addDirectories(node, pod));
+      cluster.etcd().find(name).ifPresent(pod -> addDirectories(node, pod, resumable));
       if (cluster.hasStaticPods()) {
         for (StoredDatabase file : cluster.etcd().copiesIn(node.host().files().store())) {
           if (all.stream()
@@ -59,7 +58,7 @@ final class EtcdCopies {
     return snapshots.contains(copy);
   }
 
-  private void addDirectories(KubeNode node, EtcdPod pod) {
+  private void addDirectories(KubeNode node, EtcdPod pod, ResumableDirectories resumable) {
     boolean isCorrupt = pod.hasDiskFailed() && node.host().machine().disk().damaged();
     for (EtcdPod.Original directory : pod.originals()) {
       boolean isNamed =
@@ -67,11 +66,7 @@ final class EtcdCopies {
               .filter(flags -> flags.text(EtcdFlags.DATA_DIR).equals(directory.path()))
               .isPresent();
       boolean isInUse = pod.started().isPresent() ? directory.isOpen() : isNamed;
-      boolean canContinue =
-          directory.canContinue()
-              && node.hasEtcd()
-              && !node.isReplaced()
-              && !directory.path().startsWith(CONTAINERS);
+      boolean canContinue = resumable.contains(node, directory);
       if (!(isInUse && isCorrupt)) {
         all.add(
             new DataCopy(

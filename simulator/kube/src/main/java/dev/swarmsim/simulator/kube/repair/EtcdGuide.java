@@ -37,7 +37,7 @@ final class EtcdGuide implements RepairGuide {
 
   EtcdGuide(KubeSoftware cluster, RaftGroupTable groups) {
     this.cluster = cluster;
-    this.copies = new EtcdCopies(cluster);
+    this.copies = new EtcdCopies(cluster, groups);
     this.inventory = new Inventory(groups, copies.all(), cluster.events().journal());
   }
 

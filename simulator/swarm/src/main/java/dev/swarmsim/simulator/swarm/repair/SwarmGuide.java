@@ -176,23 +176,42 @@ final class SwarmGuide implements RepairGuide {
     return ofDetached(name).stream().toList();
   }
 
-  /** A forced manager tells the others that they are removed, and they then erase their logs. */
+  /** A forced manager tells those who call it that they are removed, and they erase their logs. */
+  @Override
+  public boolean wouldRemove(String name, Quorum group) {
+    Machine own = machine(name);
+    List<Long> removed = own.saved().map(saved -> saved.removed()).orElse(List.of());
+    boolean isCalled =
+        group.voters().stream()
+            .filter(world.names()::contains)
+            .anyMatch(
+                voter -> voter.equals(name) || own.ip().has(machine(voter).ip().registered()));
+    return isCalled
+        && inventory.inUse(name).filter(copy -> copy.version().group() > group.group()).isPresent()
+        && group.votes().stream().anyMatch(voter -> removed.contains(voter.id().value()));
+  }
+
   @Override
   public List<RepairStep> beforeContact(Quorum group) {
-    var steps = new ArrayList<RepairStep>();
-    for (String name : world.liveManagers()) {
-      List<Long> removed = machine(name).saved().orElseThrow().removed();
-      if (inventory.inUse(name).filter(copy -> copy.version().group() > group.group()).isPresent()
-          && group.votes().stream().anyMatch(voter -> removed.contains(voter.id().value()))) {
-        steps.add(
-            new RepairStep(
-                RepairStep.Kind.MEMBERSHIP,
-                "give up the forced cluster on " + name,
-                name,
-                List.of("docker swarm leave --force  # or it would remove the other managers")));
-      }
-    }
-    return steps;
+    return world.names().stream()
+        .filter(name -> machine(name).powered() && wouldRemove(name, group))
+        .map(
+            name ->
+                new RepairStep(
+                    RepairStep.Kind.MEMBERSHIP,
+                    "give up the forced cluster on " + name,
+                    name,
+                    giveUp(name)))
+        .toList();
+  }
+
+  /** A daemon that is stopped or paused must not run with that state again. */
+  private List<String> giveUp(String name) {
+    String reason = "  # or it would remove the other managers";
+    return world.liveManagers().contains(name)
+        ? List.of("docker swarm leave --force" + reason)
+        : List.of(
+            "systemctl stop docker", "rm -rf " + DIRECTORY + reason, "systemctl start docker");
   }
 
   // ---- Copies

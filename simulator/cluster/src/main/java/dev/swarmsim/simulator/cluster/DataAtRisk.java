@@ -1,0 +1,85 @@
+package dev.swarmsim.simulator.cluster;
+
+import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.repair.DataCopy;
+import dev.swarmsim.simulator.repair.DataVersion;
+import dev.swarmsim.simulator.repair.Inventory;
+import dev.swarmsim.simulator.repair.RepairGuide;
+import dev.swarmsim.simulator.repair.RepairStep;
+import dev.swarmsim.simulator.repair.RepairWay;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Names the writes that a repair gives up, and copies the data that has them beforehand. */
+record DataAtRisk(Infrastructure machines, RepairGuide guide, Inventory inventory) {
+  /** The most writes that are named. */
+  private static final int MAX_WRITES = 20;
+
+  /** Copies the data in use that has more than a version, since a repair may erase it. */
+  RepairWay saves(DataVersion kept) {
+    var steps = new ArrayList<RepairStep>();
+    for (DataCopy copy : inventory.copies()) {
+      boolean isAtRisk =
+          copy.kind() == DataCopy.Kind.IN_USE
+              && machines.machine(copy.machine()).powered()
+              && inventory.hasMoreThan(copy, kept)
+              && !isSaved(copy);
+      List<String> lines = isAtRisk ? guide.save(copy) : List.of();
+      if (!lines.isEmpty()) {
+        steps.add(
+            RepairStep.mild("copy the data of %s", copy.machine(), lines.toArray(String[]::new)));
+      }
+    }
+    return RepairWay.of(steps);
+  }
+
+  /** A user's own backup does not count, since the next one may overwrite it. */
+  private boolean isSaved(DataCopy inUse) {
+    return inventory.copies().stream()
+        .filter(copy -> copy.kind() != DataCopy.Kind.IN_USE)
+        .filter(copy -> copy.place().contains(RepairGuide.SAVED))
+        .filter(
+            copy -> copy.kind() == DataCopy.Kind.NAMED || copy.machine().equals(inUse.machine()))
+        .anyMatch(copy -> !inventory.hasMoreThan(inUse, copy.version()));
+  }
+
+  /** Says what is lost if a copy becomes the cluster. */
+  RepairWay cost(DataCopy copy, Set<String> gone) {
+    if (!guide.knowsWrites()) {
+      return RepairWay.note("this loses the writes that " + copy.machine() + " lacks");
+    }
+    return inventory.lacks(copy.version()).isEmpty()
+        ? RepairWay.note(
+            "%s has each acknowledged write; a real cluster does not tell you that"
+                .formatted(copy.describe()))
+        : loss(copy.describe() + " lacks", copy.version(), gone);
+  }
+
+  /** Names the writes that a version lacks, and the copies that have any of them. */
+  RepairWay loss(String subject, DataVersion version, Set<String> gone) {
+    List<String> writes = inventory.lacks(version);
+    if (writes.isEmpty()) {
+      return RepairWay.NONE;
+    }
+    String named =
+        String.join(", ", writes.subList(0, Math.min(MAX_WRITES, writes.size())))
+            + (writes.size() > MAX_WRITES
+                ? ", and %d more".formatted(writes.size() - MAX_WRITES)
+                : "");
+    List<String> holders =
+        inventory.copies().stream()
+            .filter(copy -> !gone.contains(copy.machine()) && inventory.hasMoreThan(copy, version))
+            .map(DataCopy::describe)
+            .distinct()
+            .toList();
+    return new RepairWay(
+        List.of(
+            "%s these acknowledged writes: %s".formatted(subject, named),
+            holders.isEmpty()
+                ? "no copy that is left has them"
+                : "some or all of them are in " + Prose.list(holders)),
+        List.of());
+  }
+}
