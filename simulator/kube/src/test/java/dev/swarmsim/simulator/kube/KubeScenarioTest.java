@@ -149,6 +149,37 @@ class KubeScenarioTest {
         "etcd on cp1 cannot start");
   }
 
+  @Test
+  void obstructedMajorityIsExcusedAfterAnotherHasTakenItsPlace() throws ScenarioException {
+    EtcdMembersTest.passes(
+        EtcdMembersTest.THREE,
+        """
+        steps:
+          - {at: 13s, isolate: cp3, for: 46s}
+          - {at: 18s, refuse: cp2, for: 60s}
+          - {at: 19s, crash: cp2, for: 1s}
+          - {at: 59.01s, isolate: cp2, for: 10s}
+        expect:
+          at: [{time: 55s, that: not writable}, {time: 90s, that: writable}]
+        """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"apply", "create"})
+  void savedObjectCanBeCreatedAgain(String verb) throws ScenarioException {
+    EtcdMembersTest.passes(
+        EtcdMembersTest.ONE,
+        """
+        steps:
+          - {at: 5s, shell: kubectl create deployment web --image nginx}
+          - {at: 10s, shell: kubectl get deployment web -o yaml > web.yaml && kubectl delete deployment web}
+          - {at: 20s, shell: kubectl %s -f web.yaml, shows: deployment.apps/web created}
+        expect:
+          at: [{time: 60s, that: ready(web) == 1}]
+        """
+            .formatted(verb));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"refuse: managers", "delay: managers, by: 3s"})
   void obstructedMembersNeedNoLeader(String fault) throws ScenarioException {

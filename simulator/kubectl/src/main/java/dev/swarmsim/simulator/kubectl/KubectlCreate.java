@@ -60,7 +60,9 @@ final class KubectlCreate {
   /** Creates an object, and reports it. */
   static CompletableFuture<Void> create(
       KubectlRun run, ApiKind kind, Tree object, boolean saveConfig) {
-    return send(run, kind, saveConfig ? KubectlApply.annotated(object) : object, object.namespace())
+    Tree sent = saveConfig ? KubectlApply.annotated(object) : object;
+    // kubectl clears the version, so that the output of get can be created again.
+    return send(run, kind, sent.without("metadata.resourceVersion"), object.namespace())
         .thenAccept(created -> run.report(created, "created"));
   }
 

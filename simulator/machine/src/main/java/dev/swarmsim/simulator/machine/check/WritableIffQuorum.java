@@ -210,10 +210,10 @@ final class WritableIffQuorum implements RaftCheck {
     for (String one : live) {
       for (String other : live) {
         Long connected = connectedNanos.get(one + " " + other);
+        long last = Math.max(links.obstructedNanos(one, other), links.obstructedNanos(other, one));
+        // A pair that is cut now may have been the majority, and obstructed, until another formed.
+        obstructed |= last > earliestNanos;
         if (connected != null) {
-          long last =
-              Math.max(links.obstructedNanos(one, other), links.obstructedNanos(other, one));
-          obstructed |= last > earliestNanos;
           clearNanos.put(one + " " + other, Math.max(earliestNanos, Math.max(last, connected)));
         }
       }
