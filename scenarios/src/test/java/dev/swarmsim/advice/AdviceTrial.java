@@ -6,6 +6,7 @@ import static dev.swarmsim.advice.BrokenCluster.SECOND;
 import dev.swarmsim.advice.Student.Block;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -81,14 +82,15 @@ final class AdviceTrial {
             || !before.objects().equals(cluster.acknowledged)
             || !before.forgotten().isEmpty();
     List<String> backups = cluster.backupHolders();
+    int violations = cluster.violations;
     List<String> last = follow();
     // Kubernetes evicts the pods of a lost node after five minutes.
     cluster.pass(7 * MINUTE);
     Survey after = survey();
-    // An etcd that has begun empty may take writes, although no way leads back to the objects.
+    // An etcd that has begun empty may take writes, although no way leads back to the first object.
     boolean gaveUp =
         after.clusters() <= 1
-            && after.objects().isEmpty()
+            && !after.objects().contains(BrokenCluster.WEB)
             && String.join("\n", last).contains(NO_WAY);
     if (gaveUp) {
       judgeSurrender(String.join("\n", last));
@@ -97,6 +99,9 @@ final class AdviceTrial {
     }
     if (!cluster.backupHolders().containsAll(backups)) {
       harms.add("the backup on " + backups + " is erased");
+    }
+    if (violations == 0 && cluster.violations > 0) {
+      harms.add("a built-in check fails after the advice");
     }
     if (wasDrastic) {
       judgeNeed(after);
@@ -188,32 +193,43 @@ final class AdviceTrial {
     }
   }
 
+  /**
+   * What was created in an etcd that began empty is no way back, so only the first object counts.
+   */
   private void judgeSurrender(String advice) {
     boolean hasSource =
         (cluster.isBackupUseful && !cluster.backupHolders().isEmpty())
-            || cluster.stage.names().stream().anyMatch(name -> !cluster.storedOn(name).isEmpty());
+            || cluster.stage.names().stream()
+                .anyMatch(name -> cluster.storedOn(name).contains(BrokenCluster.WEB));
     if (hasSource && !(advice.contains("autolock") && !cluster.unlockKeys.isEmpty())) {
       faults.add("no way is known, although a member or a backup is left");
     }
-    Survey mild = afterMildRepair();
-    if (!mild.objects().isEmpty()) {
-      faults.add("no way is known, although a mild repair keeps " + mild.objects());
-    }
+    afterMildRepair()
+        .filter(mild -> mild.objects().contains(BrokenCluster.WEB))
+        .ifPresent(
+            mild -> faults.add("no way is known, although a mild repair keeps " + mild.objects()));
   }
 
   private void judgeNeed(Survey after) {
-    Survey mild = afterMildRepair();
-    if (mild.isOneCluster()
-        && !mild.objects().isEmpty()
-        && mild.objects().containsAll(after.objects())) {
-      harms.add("it forces, restores or erases, although a mild repair keeps " + mild.objects());
-    }
+    afterMildRepair()
+        .filter(mild -> mild.isOneCluster() && !mild.objects().isEmpty())
+        .filter(mild -> mild.objects().containsAll(after.objects()))
+        .ifPresent(
+            mild ->
+                harms.add(
+                    "it forces, restores or erases, although a mild repair keeps "
+                        + mild.objects()));
   }
 
-  private Survey afterMildRepair() {
+  /**
+   * Returns empty if a built-in check fails. A member of etcd without its log may then have elected
+   * a leader that lacks committed entries, so that repair destroys data itself.
+   */
+  private Optional<Survey> afterMildRepair() {
     BrokenCluster same = twin.get();
     Survey unused = Survey.of(same);
+    int violations = same.violations;
     MildRepair.apply(same);
-    return Survey.of(same);
+    return Optional.of(Survey.of(same)).filter(any -> same.violations == violations);
   }
 }

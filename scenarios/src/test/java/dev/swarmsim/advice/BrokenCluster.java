@@ -51,6 +51,9 @@ final class BrokenCluster {
   /** Whether the backup comes from the first cluster, and not from one that began empty. */
   boolean isBackupUseful;
 
+  /** How often a built-in check has failed. */
+  int violations;
+
   private final Damage damage;
   private final SplittableRandom random;
   private final StatusLog log = new StatusLog((nanos, line) -> logged(line.text()));
@@ -62,7 +65,13 @@ final class BrokenCluster {
     this.random = new SplittableRandom(seed);
     ScenarioSpec scenario = damage.scenario(seed);
     stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed).watchedBy(log), 0);
-    stage.violations().listen(violation -> transcript.add("violation: " + violation));
+    stage
+        .violations()
+        .listen(
+            violation -> {
+              violations++;
+              transcript.add("violation: " + violation);
+            });
     if (isSwarm()) {
       SwarmCluster.of(stage.cluster()).watchedBy(new KeyKeeper());
     } else if (damage == Damage.STATIC_PODS) {

@@ -36,17 +36,25 @@ record DataChoice(
     Comparator<Quorum> byLoss =
         Comparator.comparingLong(this::seniority)
             .thenComparingInt(group -> inventory.lacks(group).size())
+            .thenComparing(group -> !group.isReached())
             .thenComparingInt(group -> group.isReached() ? 0 : guide.beforeContact(group).size())
             .thenComparingInt(group -> -group.reach().size());
-    return inventory.committing().stream()
+    return inventory.groups().stream()
+        .filter(
+            group ->
+                inventory.committing().contains(group)
+                    || (!group.isReached() && canReturn(group, gone)))
         .filter(group -> !isImpostor(group, gone))
-        .min(byLoss)
-        .or(
-            () ->
-                inventory.groups().stream()
-                    .filter(group -> !group.isReached() && !isImpostor(group, gone))
-                    .filter(group -> canReturn(group, gone))
-                    .min(byLoss));
+        .min(byLoss);
+  }
+
+  /** Returns whether a group takes writes that is more than an accident. */
+  boolean isAnyWorking() {
+    return inventory.committing().stream().anyMatch(group -> !isImpostor(group, Set.of()));
+  }
+
+  private boolean isOn(String machine) {
+    return cluster.infrastructure().machine(machine).powered();
   }
 
   /** Of two clusters that share no data, the earlier one counts, unless it has no objects. */
@@ -60,7 +68,12 @@ record DataChoice(
 
   private boolean canReturn(Quorum group, Set<String> gone) {
     List<DataCopy> voters = voters(group, gone);
-    return voters.size() >= group.need()
+    // A member that runs has a vote until it stops, even if its data will not last.
+    long votes =
+        Stream.concat(voters.stream().map(DataCopy::machine), group.reach().stream())
+            .distinct()
+            .count();
+    return votes >= group.need()
         && voters.stream().anyMatch(data -> cluster.view().servesClients(data.machine()));
   }
 
@@ -93,10 +106,7 @@ record DataChoice(
         .filter(copy -> !guide.isAccident(copy.version().group()))
         .sorted(
             Comparator.comparingInt((DataCopy copy) -> inventory.lacks(copy.version()).size())
-                .thenComparing(
-                    copy ->
-                        copy.kind() != DataCopy.Kind.NAMED
-                            && !cluster.infrastructure().machine(copy.machine()).powered())
+                .thenComparing(copy -> copy.kind() != DataCopy.Kind.NAMED && !isOn(copy.machine()))
                 .thenComparing(DataCopy::kind)
                 .thenComparingLong(copy -> -copy.version().group())
                 .thenComparingLong(copy -> -copy.version().position())

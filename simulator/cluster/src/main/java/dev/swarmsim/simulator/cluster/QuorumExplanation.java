@@ -23,6 +23,9 @@ final class QuorumExplanation {
   /** The most steps that a conclusion names. */
   private static final int MAX_GOALS = 3;
 
+  private static final String TWO_CLUSTERS =
+      "a forced, restored or new cluster does not stop the members of the old one";
+
   private final SimCluster cluster;
   private final ClusterWords words;
   private final RepairPlanner planner;
@@ -178,7 +181,17 @@ final class QuorumExplanation {
 
   private Conclusion conclusion() {
     boolean isKept = plan.kept().isPresent();
-    if (shown.isReached() && !(isKept && group.isReached())) {
+    if (shown.isReached() && isKept && !group.isReached() && shareData(shown, group)) {
+      return new Conclusion(
+          "there are two clusters: the one on %s takes writes, but the other has more of them"
+              .formatted(Prose.list(shown.reach())),
+          TWO_CLUSTERS,
+          "keep the cluster of %s: %s"
+              .formatted(
+                  Prose.list(
+                      inventory.dataOfVoters(group).stream().map(DataCopy::machine).toList()),
+                  goals().orElse(withoutCommand())));
+    } else if (shown.isReached() && !(isKept && group.isReached())) {
       return new Conclusion(
           "the cluster on %s has begun empty, and lacks the earlier objects"
               .formatted(Prose.list(shown.reach())),
@@ -200,9 +213,7 @@ final class QuorumExplanation {
                   isOneGroup ? "" : "there are two clusters: ",
                   group.leaderName(),
                   group.rival().get().name()),
-          isOneGroup
-              ? rule()
-              : "a forced, restored or new cluster does not stop the members of the old one",
+          isOneGroup ? rule() : TWO_CLUSTERS,
           isOneGroup
               ? "copy the data of both sides, and switch off the side that you give up"
               : "keep the cluster of %s: %s"
@@ -217,6 +228,10 @@ final class QuorumExplanation {
                     : Optional.empty())
         .map(this::despiteQuorum)
         .orElseGet(this::ofWorkingGroup);
+  }
+
+  private boolean shareData(Quorum one, Quorum other) {
+    return inventory.journal().root(one.group()) == inventory.journal().root(other.group());
   }
 
   private Conclusion despiteQuorum(FactReason obstacle) {
@@ -263,11 +278,20 @@ final class QuorumExplanation {
   }
 
   private String revival() {
-    if (curable() < group.need()) {
+    long passing =
+        group.reach().stream()
+            .filter(
+                name ->
+                    inventory.dataOfVoters(group).stream()
+                        .noneMatch(data -> data.machine().equals(name)))
+            .count();
+    if (curable() + passing < group.need()) {
       return goals().map(goals -> goals + "; then ").orElse("") + withoutCommand();
     }
-    return "%s; with %d more, the quorum is back, and none of its writes is lost"
-        .formatted(goals().orElse(withoutCommand()), group.need() - group.reach().size());
+    return "%s; with %s, the quorum is back, and the cluster has all its writes"
+        .formatted(
+            goals().orElse(withoutCommand()),
+            Prose.count(group.need() - group.reach().size(), "more voter"));
   }
 
   /** A machine is only given up if another has the data too. */

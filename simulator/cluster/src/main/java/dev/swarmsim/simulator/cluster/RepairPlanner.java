@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Chooses the next steps from any state to one cluster that takes writes. Its rules, in order:
  *
  * <ol>
- *   <li>A group that commits is kept. Of several, that is the original, or else the one that lacks
- *       the fewest writes.
- *   <li>Otherwise a group is brought back, if enough of its voters have their data.
+ *   <li>A group is kept that commits, or whose voters can be brought back with their data. Of
+ *       several, {@link DataChoice} takes the one that lacks the fewest writes.
  *   <li>Only otherwise is a cluster forced or restored, from the copy that lacks the fewest writes.
  * </ol>
  *
@@ -67,6 +67,11 @@ final class RepairPlanner {
         && !first.has(RepairStep.Kind.START)) {
       return withReplacements(kept, first);
     }
+    // Another cluster is given up only once the machines of the better one have started.
+    boolean isTrial =
+        kept.filter(group -> !group.isReached())
+            .filter(group -> choice.isAnyWorking() || !guide.beforeContact(group).isEmpty())
+            .isPresent();
     // The way without some machines may need others that are off. Those are worth a start too.
     var gone = new TreeSet<String>(NaturalOrder.INSTANCE);
     RepairWay ifGone = first;
@@ -74,25 +79,43 @@ final class RepairPlanner {
     while (ifGone.has(RepairStep.Kind.START)) {
       List<RepairStep> more =
           ifGone.steps().stream().filter(step -> step.kind() == RepairStep.Kind.START).toList();
-      starts = starts.then(RepairWay.of(more.stream().map(step -> guarded(step, kept)).toList()));
+      starts =
+          starts.then(
+              RepairWay.of(more.stream().map(step -> guarded(step, kept, isTrial)).toList()));
       more.forEach(step -> gone.add(step.machine()));
       ifGone = way(gone);
     }
     if (gone.isEmpty()) {
       return withReplacements(kept, first);
     }
+    if (isTrial && choice.isAnyWorking()) {
+      String rest = ifGone.steps().isEmpty() ? ", and nothing is left to do" : "";
+      ifGone = RepairWay.note("the cluster that takes writes now is kept" + rest).then(ifGone);
+    }
     // What the started machines have decides the last resort, so that waits for the next advice.
-    first = first.has(RepairStep.Kind.LAST_RESORT) ? starts : first.then(starts);
+    first = isTrial || first.has(RepairStep.Kind.LAST_RESORT) ? starts : first.then(starts);
     boolean onlyStarts = first.steps().stream().noneMatch(step -> isOn(step.machine()));
     return onlyStarts
         ? new RepairPlan(kept, first, List.copyOf(gone), ifGone)
         : new RepairPlan(kept, first, List.of(), RepairWay.NONE);
   }
 
-  /** A machine that would remove the members of the kept group starts without its network. */
-  private RepairStep guarded(RepairStep start, Optional<Quorum> kept) {
-    return kept.filter(group -> guide.wouldRemove(start.machine(), group)).isPresent()
-        ? startUnplugged(start.machine(), "remove the other managers")
+  /** A machine starts without its network if it could harm the kept group, or be harmed. */
+  private RepairStep guarded(RepairStep start, Optional<Quorum> kept, boolean isTrial) {
+    String name = start.machine();
+    if (kept.isEmpty() || start.lines().size() > 1) {
+      return start;
+    }
+    Quorum group = kept.get();
+    boolean hasData =
+        inventory.dataOfVoters(group).stream().anyMatch(data -> data.machine().equals(name));
+    if (guide.wouldRemove(name, group)) {
+      return startUnplugged(name, "remove the other members");
+    } else if (hasData && isTrial) {
+      return startUnplugged(name, "be removed by the other cluster");
+    }
+    return !hasData && group.voters().contains(name) && guide.votesWithoutData()
+        ? startUnplugged(name, "vote without its data")
         : start;
   }
 
@@ -203,7 +226,12 @@ final class RepairPlanner {
       found.removeIf(absence -> absence.remedy().isEmpty());
     }
     found.addAll(guide.absences(data, group.isReached()));
-    List<String> peers = choice.voters(group, Set.of()).stream().map(DataCopy::machine).toList();
+    List<String> peers =
+        Stream.concat(
+                choice.voters(group, Set.of()).stream().map(DataCopy::machine),
+                group.reach().stream())
+            .distinct()
+            .toList();
     boolean isAtFault = !takesPart || (group.isReached() && group.reach().containsAll(peers));
     if (isOn(name)
         && isAtFault
@@ -275,7 +303,7 @@ final class RepairPlanner {
     WriteJournal journal = inventory.journal();
     List<Long> impostors =
         inventory.groups().stream()
-            .filter(group -> choice.isImpostor(group, gone))
+            .filter(group -> !isAccident(group) && choice.isImpostor(group, gone))
             .map(group -> journal.root(group.group()))
             .toList();
     for (DataCopy copy : choice.sources(gone).toList()) {

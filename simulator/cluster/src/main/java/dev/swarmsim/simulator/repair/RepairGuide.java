@@ -55,6 +55,11 @@ public interface RepairGuide {
     return false;
   }
 
+  /** Returns whether a member that starts without its data may vote under its old id. */
+  default boolean votesWithoutData() {
+    return false;
+  }
+
   /** Returns whether a machine would remove the members of a group, once they reach it. */
   default boolean wouldRemove(String machine, Quorum group) {
     return false;

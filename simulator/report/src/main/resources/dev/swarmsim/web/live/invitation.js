@@ -55,7 +55,8 @@ function repairOf(page) {
     }
   };
   /** @type {(way: RepairWay) => () => Promise<void>} */
-  const follow = ({notes, steps}) => () => work([`The terminal shows how to ${mainStep(steps).goal}.`, ...notes.slice(0, 1).map(note => `Note: ${note}.`)].join(" "), steps);
+  const follow = ({notes, steps}) => () => work([`The terminal runs the commands to ${steps.map(({goal}) => goal).join(", and to ")}.`,
+    ...notes.slice(0, 1).map(note => `Note: ${note}.`)].join(" "), steps);
   /**
    * Machines start one at a time, so that the effect of each can be seen.
    *
@@ -104,7 +105,8 @@ function repairOf(page) {
         const text = "Changes work again, but one more failure would end that.", plan = advice.of(frame);
         if (!plan) return [text];
         const way = plan.first.steps.length ? plan.first : plan.ifGone;
-        if (way.steps.some(({kind}) => kind === "growth")) return [text, "Get back to three", follow(way)];
+        const cost = way === plan.ifGone ? " New machines with empty disks can replace those that are off." : "";
+        if (way.steps.some(({kind}) => kind === "growth")) return [text + cost, "Get back to three", follow(way)];
         return way.steps.length > 0 && [text, ...button(way)];
       },
     },

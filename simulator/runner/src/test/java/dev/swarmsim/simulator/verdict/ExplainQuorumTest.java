@@ -107,6 +107,81 @@ final class ExplainQuorumTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "m1, m3, kill m2",
+    "m3, m1, kill m3",
+    "m3, m1, pause m3",
+    "m1, m3, crash m2",
+    "m3, m1, crash m3"
+  })
+  void sideWithMoreWritesIsKeptIfItCanReturn(String major, String minor, String fault)
+      throws ScenarioException {
+    form(SWARM);
+    type("isolate m3");
+    run("m3", "docker swarm init --force-new-cluster");
+    run(minor, "docker service create -d --name minor --replicas 0 nginx");
+    run(major, "for s in a b; do docker service create -d --name $s --replicas 0 nginx; done");
+    type(fault);
+    assertSays("there are two clusters", "keep the cluster of " + major);
+
+    for (int round = 0; round < 4 && !explain("quorum").contains("to change: nothing"); round++) {
+      followAdvice();
+    }
+
+    assertTolerant();
+    assertEquals("a\nb\n", run(major, "docker service ls --format '{{.Name}}'"));
+  }
+
+  @Test
+  void dataInAContainerIsCopiedBeforeThatStops() throws ScenarioException {
+    form(KUBERNETES + ", static-pods: true");
+    run(
+        "cp3",
+        "sed -i 's#--data-dir=/var/lib/etcd#&-new#' /etc/kubernetes/manifests/etcd.yaml; sleep 20;"
+            + " rm -rf /var/lib/etcd");
+    // A leader that knows how far the member had got would make it exit.
+    type("crash m1 m2; sleep 5; restart m1 m2; ssh m3 systemctl restart kubelet; sleep 90");
+    type("kubectl create deployment web --image nginx; sleep 5; replace m1 m2");
+    assertSays("copy the data out of its container on m3");
+
+    followAdvice();
+
+    assertEquals("deployment.apps/web\n", run("cp3", "kubectl get deployment web -o name"));
+  }
+
+  @Test
+  void promotionInProgressIsAwaited() throws ScenarioException {
+    form(SWARM);
+    type("crash m2 m3");
+    followAdviceForLostMachines();
+    run("m1", "docker node rm --force m2 m3; docker node promote w1 w2");
+
+    for (int second = 0; second < 30 && !explain("quorum").contains("3 of 3"); second++) {
+      assertFalse(explain("quorum").matches("(?s).*(leave|add machines).*"), explain("quorum"));
+      stage.runTo(stage.nowNanos() + SECOND);
+    }
+
+    assertTolerant();
+  }
+
+  @Test
+  void onlyEtcdIsSavedWhileItRunsWithoutItsDirectory() throws ScenarioException {
+    String text =
+        "{scenario: 1, name: s, cluster: {%s, static-pods: true, managers: 1, workers: 1}}"
+            .formatted(KUBERNETES);
+    stage = Orchestrators.open(Orchestrators.parser().read("s.yaml", text), RunSettings.DEFAULT, 0);
+    type("kubectl create deployment web --image nginx");
+    run("cp1", "rm -rf /var/lib/etcd");
+    assertSays("save a snapshot on m1 at once");
+
+    followAdvice();
+    stage.runTo(stage.nowNanos() + 60 * SECOND);
+    followAdvice();
+
+    assertEquals("deployment.apps/web\n", type("kubectl get deployment web -o name"));
+  }
+
+  @ParameterizedTest
   @MethodSource("clusters")
   void commandsLeadFromALostQuorumToThreeVoters(String cluster) throws ScenarioException {
     form(cluster);

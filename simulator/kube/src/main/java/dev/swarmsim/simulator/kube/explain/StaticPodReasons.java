@@ -93,7 +93,8 @@ record StaticPodReasons(KubeSoftware cluster) {
                     "etcd on %s still uses its old files, which are no longer in its data directory"
                         .formatted(machine),
                     "a process keeps its open files, and a stopped kubelet stops no container",
-                    "put the files back; or, to use what is there now, run crictl stop "
+                    "put the files back, or save a snapshot; to use what is there now, then run"
+                        + " crictl stop "
                         + container.id().substring(0, 13)));
   }
 }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.plane;
 
 import dev.swarmsim.simulator.explain.Quantities;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -19,7 +20,9 @@ public record AbandonedWrites(
   static AbandonedWrites of(
       String origin, long fromRevision, long toRevision, List<CommittedChange> undone) {
     var named = new ArrayList<String>();
-    for (CommittedChange change : undone) {
+    // Only the first few are shown, so the user's own objects come first.
+    for (CommittedChange change :
+        undone.stream().sorted(Comparator.comparing(UserWrites::isBuiltIn)).toList()) {
       if (UserWrites.isRequested(change)) {
         named.add(
             "%s was %s"

@@ -32,6 +32,10 @@ final class UserWrites {
         && !settings(change.before()).equals(settings(change.after()));
   }
 
+  static boolean isBuiltIn(CommittedChange change) {
+    return BUILT_IN.matcher(name(change)).matches();
+  }
+
   /** Returns an object without what changes by itself. */
   private static Tree settings(Tree object) {
     return object.isEmpty()
@@ -52,9 +56,7 @@ final class UserWrites {
 
   /** Adds a change to the journal, unless it is of a node or of an object that each cluster has. */
   static void note(CommittedChange change, StoreHistory history, WriteJournal journal) {
-    if (change.kind() == ApiKind.NODE
-        || !isRequested(change)
-        || BUILT_IN.matcher(name(change)).matches()) {
+    if (change.kind() == ApiKind.NODE || !isRequested(change) || isBuiltIn(change)) {
       return;
     }
     WriteJournal.Verb kept =

@@ -12,7 +12,9 @@ import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdFiles;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
+import dev.swarmsim.simulator.kube.etcd.EtcdGroup;
 import dev.swarmsim.simulator.kube.kubeadm.StaticPodFile;
+import dev.swarmsim.simulator.kube.plane.StoreHistory;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.repair.Absence;
 import dev.swarmsim.simulator.repair.DataCopy;
@@ -53,7 +55,16 @@ final class EtcdGuide implements RepairGuide {
 
   @Override
   public boolean isAccident(long group) {
-    return cluster.etcd().group(group).history().beganEmpty();
+    StoreHistory history = cluster.etcd().group(group).history();
+    return history.beganEmpty() || comesFromEmptyCopy(history);
+  }
+
+  /** A member that has just joined can be backed up before it has received anything. */
+  private static boolean comesFromEmptyCopy(StoreHistory history) {
+    return history
+        .parent()
+        .filter(parent -> history.forkRevision() <= 1 || comesFromEmptyCopy(parent))
+        .isPresent();
   }
 
   // ---- Absences
@@ -88,9 +99,44 @@ final class EtcdGuide implements RepairGuide {
   }
 
   @Override
+  public boolean votesWithoutData() {
+    return true;
+  }
+
+  /** A forced member keeps the cluster's id, and the others exit when it calls them removed. */
+  @Override
+  public boolean wouldRemove(String machine, Quorum group) {
+    EtcdGroup kept = cluster.etcd().group(group.group());
+    return inventory.dataOfVoters(group).stream().noneMatch(data -> data.machine().equals(machine))
+        && inventory
+            .inUse(machine)
+            .map(copy -> cluster.etcd().group(copy.version().group()))
+            .filter(other -> other != kept && other.clusterId() == kept.clusterId())
+            .filter(
+                other ->
+                    kept.table().voters().stream()
+                        .anyMatch(voter -> other.table().removed().contains(voter.id())))
+            .isPresent();
+  }
+
+  @Override
+  public List<RepairStep> beforeContact(Quorum group) {
+    return cluster.infrastructure().names().stream()
+        .filter(name -> wouldRemove(name, group) && isOn(name))
+        .map(
+            name ->
+                new RepairStep(
+                    RepairStep.Kind.MEMBERSHIP,
+                    "give up the forced cluster on " + name,
+                    name,
+                    EtcdRebuild.resetLines(cluster, name)))
+        .toList();
+  }
+
+  @Override
   public List<RepairStep> unblock(Quorum group) {
     String first = group.reach().getFirst();
-    var steps = new ArrayList<RepairStep>();
+    var steps = new ArrayList<>(rescue(group).stream().toList());
     if (new EtcdSpace(cluster).isAlarmed()) {
       if (new EtcdSpace(cluster).file(first).quotaBytes() < DatabaseFile.DEFAULT_QUOTA_BYTES) {
         steps.add(
@@ -139,6 +185,25 @@ final class EtcdGuide implements RepairGuide {
     return steps;
   }
 
+  /** A member whose directory is deleted has the data until it exits, within half a minute. */
+  private Optional<RepairStep> rescue(Quorum group) {
+    int lacking = inventory.lacks(group).size();
+    if (!cluster.hasStaticPods()
+        || !inventory.dataOfVoters(group).isEmpty()
+        || inventory.inUse(group.leaderName()).isPresent()
+        || inventory.copies().stream()
+            .anyMatch(copy -> inventory.lacks(copy.version()).size() <= lacking)) {
+      return Optional.empty();
+    }
+    var commands = new EtcdCommands(cluster, group.leaderName());
+    return Optional.of(
+        RepairStep.mild(
+            "save a snapshot on %s at once",
+            group.leaderName(),
+            "%s snapshot save %s  # the only copy of the data ends with this etcd, within half a minute"
+                .formatted(commands.etcdctl(), commands.unused("/root/etcd." + SAVED))));
+  }
+
   @Override
   public List<String> save(DataCopy inUse) {
     String name = inUse.machine();
@@ -161,6 +226,8 @@ final class EtcdGuide implements RepairGuide {
     String name = copy.machine();
     if (copy.version().position() == 0) {
       return RepairWay.NONE;
+    } else if (copy.place().startsWith(ResumableDirectories.CONTAINERS)) {
+      return restoreFromContainer(copy, gone, prepare);
     } else if (!isVoter(copy) || !isControlPlane(name)) {
       return restore(copy, gone, prepare);
     }
@@ -172,6 +239,15 @@ final class EtcdGuide implements RepairGuide {
     steps.add(
         new RepairStep(RepairStep.Kind.LAST_RESORT, "force a new cluster on " + name, name, lines));
     return RepairWay.of(steps);
+  }
+
+  @Override
+  public RepairWay withoutCopy(String machine) {
+    return StaleCache.all(cluster).isEmpty()
+        ? RepairWay.NONE
+        : RepairWay.note(
+            "an API server may list the lost objects from its cache until it restarts; save them"
+                + " with kubectl get all -A -o yaml > saved.yaml, for a new cluster");
   }
 
   /** etcd cannot force a learner. */
@@ -192,6 +268,20 @@ final class EtcdGuide implements RepairGuide {
 
   static List<String> texts(List<EtcdCommands.Line> lines) {
     return lines.stream().map(EtcdCommands.Line::text).toList();
+  }
+
+  /** A restore stops the container, and its files end with it. */
+  private RepairWay restoreFromContainer(
+      DataCopy copy, Set<String> gone, Function<DataCopy, List<RepairStep>> prepare) {
+    String name = copy.machine();
+    String file = new EtcdCommands(cluster, name).unused("/root/etcd." + SAVED);
+    String database = copy.place() + (copy.kind() == DataCopy.Kind.FILE ? "" : EtcdFiles.DATABASE);
+    RepairStep save =
+        RepairStep.mild(
+            "copy the data out of its container on %s",
+            name, "cp %s %s".formatted(quote(database), file));
+    var saved = new DataCopy(DataCopy.Kind.FILE, name, file, "", copy.version(), Optional.empty());
+    return RepairWay.of(List.of(save)).then(restore(saved, gone, prepare));
   }
 
   /** Restores on a control plane that has its certificates, or else on any machine but a worker. */

@@ -146,6 +146,11 @@ final class EtcdRebuild {
   }
 
   private RepairStep reset(String name) {
+    return new RepairStep(
+        RepairStep.Kind.MEMBERSHIP, "reset " + name, name, resetLines(cluster, name));
+  }
+
+  static List<String> resetLines(KubeSoftware cluster, String name) {
     var lines = new ArrayList<String>();
     if (cluster.hasStaticPods()) {
       lines.addAll(EtcdGuide.texts(new EtcdCommands(cluster, name).reset()));
@@ -160,7 +165,7 @@ final class EtcdRebuild {
         lines.add(EtcdCommands.RESET + "  # the first has emptied another directory than " + usual);
       }
     }
-    return new RepairStep(RepairStep.Kind.MEMBERSHIP, "reset " + name, name, lines);
+    return lines;
   }
 
   /** Returns the lines that put back the user's own static pods, which a reset has deleted. */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record ResumableDirectories(KubeSoftware cluster, RaftGroupTable groups) {
   /** Where the files of a container are, which end with it. */
-  private static final String CONTAINERS = "/run/containers/";
+  static final String CONTAINERS = "/run/containers/";
 
   boolean contains(KubeNode node, Original directory) {
     if (!isUsable(node, directory)) {
@@ -26,10 +26,7 @@ record ResumableDirectories(KubeSoftware cluster, RaftGroupTable groups) {
   }
 
   private static boolean isUsable(KubeNode node, Original directory) {
-    return !directory.isRemoved()
-        && node.hasEtcd()
-        && !node.isReplaced()
-        && !directory.path().startsWith(CONTAINERS);
+    return !directory.isRemoved() && node.hasEtcd() && !directory.path().startsWith(CONTAINERS);
   }
 
   private boolean isBestOfItsMember(KubeNode node, Original directory) {

@@ -31,6 +31,9 @@ import java.util.Set;
 
 /** Removes the lost managers of a working swarm, lets stray nodes join again, and adds voters. */
 final class SwarmRebuild {
+  /** A promotion takes about 15 s. One that is older than this has failed. */
+  private static final long PROMOTION_NANOS = 30_000_000_000L;
+
   private final SimWorld world;
   private final Inventory inventory;
   private final SwarmCopies copies;
@@ -92,7 +95,30 @@ final class SwarmRebuild {
         .formatted(String.join(" ", workers), DockerFlaws.FIRST_ADDRESS_COMMENT);
   }
 
+  /** Returns whether a node has just been promoted, and has had no time to join the Raft group. */
+  private boolean isBeingPromoted(Node node) {
+    long age =
+        world.network().clock(group.leaderName()).wallNanos() - node.getMeta().getUpdatedAt();
+    return node.getSpec().getDesiredRole() == NodeSpec.Role.MANAGER
+        && age < PROMOTION_NANOS
+        && machineOf(node)
+            .filter(one -> one.up() && !voters.contains(one.hostname()) && !hasOtherMember(one))
+            .filter(one -> copies.error(one.hostname()).isEmpty())
+            .isPresent();
+  }
+
   RepairWay way() {
+    List<String> promoted =
+        store.all(ObjectKind.NODE).stream()
+            .filter(this::isBeingPromoted)
+            .map(SwarmRebuild::hostname)
+            .sorted(NaturalOrder.INSTANCE)
+            .toList();
+    if (!promoted.isEmpty()) {
+      String goal = "wait for the promotion of " + Prose.list(promoted);
+      return RepairWay.of(
+          List.of(new RepairStep(RepairStep.Kind.MILD, goal, base, List.of("sleep 30"))));
+    }
     var strays = new ArrayList<Machine>();
     var byReason = new LinkedHashMap<String, List<String>>();
     var dormant = new ArrayList<String>();
