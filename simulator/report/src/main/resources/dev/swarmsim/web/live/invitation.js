@@ -50,7 +50,8 @@ function repairOf(page) {
       await type(page, steps);
     } finally {
       busy = "";
-      advice.forget();
+      // An explanation has no text and changes nothing, so the buttons stay in place.
+      if (text) advice.forget();
       page.player.draw();
     }
   };
