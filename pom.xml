@@ -38,7 +38,7 @@
     <archunit.version>1.5.0</archunit.version>
     <axe-core.version>4.10.1</axe-core.version>
     <errorprone.version>2.52.0</errorprone.version>
-    <google-java-format.version>1.37.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.17.3</micrometer.version>
     <docker-java.version>3.4.1</docker-java.version>

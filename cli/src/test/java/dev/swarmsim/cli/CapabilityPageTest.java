@@ -73,11 +73,10 @@ final class CapabilityPageTest {
         "Commands",
         "commands",
         CommandTable.neededFor().stream()
-            .map(
-                row ->
-                    new Use(
-                        row.name(),
-                        row.factory().apply(FakeSimulator.held(), CliContext.none()).needs()))
+            .map(row ->
+                new Use(
+                    row.name(),
+                    row.factory().apply(FakeSimulator.held(), CliContext.none()).needs()))
             .toList());
     table(
         "Steps and faults",

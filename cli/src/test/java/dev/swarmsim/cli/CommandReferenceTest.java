@@ -39,15 +39,14 @@ final class CommandReferenceTest {
   void referencePageMatchesTheHelp() {
     page.append("\n| group | commands |\n| --- | --- |\n");
     CommandTable.namesByHeading()
-        .forEach(
-            (heading, names) ->
-                page.append(
-                    "| %s | %s |\n"
-                        .formatted(
-                            heading,
-                            names.stream()
-                                .map("[%1$s](#%1$s)"::formatted)
-                                .collect(Collectors.joining(", ")))));
+        .forEach((heading, names) ->
+            page.append(
+                "| %s | %s |\n"
+                    .formatted(
+                        heading,
+                        names.stream()
+                            .map("[%1$s](#%1$s)"::formatted)
+                            .collect(Collectors.joining(", ")))));
     root.getSubcommands().forEach(this::command);
 
     Golden.check(Path.of("../docs/generated/commands.md"), page.toString());

@@ -94,11 +94,10 @@ class HelpTest {
     var shell = new TestTerminal(FakeSimulator.held());
     return Stream.of("explain", "inspect", "replay", "run", "step", "validate")
         .flatMap(command -> shell.type(command, "--help").out().lines())
-        .filter(
-            line ->
-                BuiltInScenarios.text(
-                        line.replaceFirst("^  swarmsim [a-z]+ (?:scenarios/)?([a-z-]+).*", "$1"))
-                    .isPresent())
+        .filter(line ->
+            BuiltInScenarios.text(
+                    line.replaceFirst("^  swarmsim [a-z]+ (?:scenarios/)?([a-z-]+).*", "$1"))
+                .isPresent())
         .filter(
             line -> line.startsWith("  swarmsim ") && !line.matches("  swarmsim (demo|lesson) .*"))
         .filter(line -> !line.matches(".* (-o|--record|--html|--history) .*"))

@@ -207,14 +207,12 @@ class OlderFilesTest {
             List.of("recover", swarm, "--down", "m2,m3"), "--force-new-cluster",
             List.of("plan", "--on", swarm, "-c", at("new.yml"), "shop"), "shop_api");
 
-    expected.forEach(
-        (command, text) -> {
-          var result = shell.type(command.toArray(String[]::new));
+    expected.forEach((command, text) -> {
+      var result = shell.type(command.toArray(String[]::new));
 
-          assertEquals("", result.err(), command.toString());
-          assertTrue(
-              !result.out().isEmpty() && result.out().contains(text), command + result.out());
-        });
+      assertEquals("", result.err(), command.toString());
+      assertTrue(!result.out().isEmpty() && result.out().contains(text), command + result.out());
+    });
   }
 
   @Test

@@ -106,12 +106,11 @@ final class TablesPageTest {
         : row(
             code(ProductConstants.field(entry, "name")),
             Stream.of(flags.split(" +", -1))
-                .map(
-                    flag ->
-                        code(
-                            flag.equals("--")
-                                ? "-- COMMAND"
-                                : "--" + flag.replace("=", "").replace(",", "/-")))
+                .map(flag ->
+                    code(
+                        flag.equals("--")
+                            ? "-- COMMAND"
+                            : "--" + flag.replace("=", "").replace(",", "/-")))
                 .collect(Collectors.joining(" ")));
   }
 
@@ -122,13 +121,12 @@ final class TablesPageTest {
         page,
         source,
         old ->
-            keys.map(
-                key -> {
-                  Matcher row =
-                      Pattern.compile("(?m)^\\| " + Pattern.quote(key) + " \\|.*\n(\\| \\|.*\n)*")
-                          .matcher(old);
-                  return row.find() ? row.group() : "| " + key + " |" + UNDESCRIBED;
-                }));
+            keys.map(key -> {
+              Matcher row =
+                  Pattern.compile("(?m)^\\| " + Pattern.quote(key) + " \\|.*\n(\\| \\|.*\n)*")
+                      .matcher(old);
+              return row.find() ? row.group() : "| " + key + " |" + UNDESCRIBED;
+            }));
   }
 
   /** Replaces the rows of the table below the comment that names the source. */

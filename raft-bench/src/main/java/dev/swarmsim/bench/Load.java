@@ -73,14 +73,13 @@ final class Load {
       var unused =
           leader
               .propose(command)
-              .whenComplete(
-                  (result, error) -> {
-                    if (error != null) {
-                      failure = error;
-                    }
-                    latencies.recordValue(System.nanoTime() - dueNanos);
-                    permits.release();
-                  });
+              .whenComplete((result, error) -> {
+                if (error != null) {
+                  failure = error;
+                }
+                latencies.recordValue(System.nanoTime() - dueNanos);
+                permits.release();
+              });
       lastNanos = dueNanos;
     }
     acquire(permits, inFlight);

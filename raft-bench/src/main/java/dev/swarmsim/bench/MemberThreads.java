@@ -14,16 +14,15 @@ final class MemberThreads {
     Thread.ofPlatform()
         .name(name)
         .daemon()
-        .start(
-            () -> {
-              try {
-                while (true) {
-                  step.run();
-                }
-              } catch (Exception e) {
-                e.printStackTrace();
-                Runtime.getRuntime().halt(1);
-              }
-            });
+        .start(() -> {
+          try {
+            while (true) {
+              step.run();
+            }
+          } catch (Exception e) {
+            e.printStackTrace();
+            Runtime.getRuntime().halt(1);
+          }
+        });
   }
 }

@@ -36,12 +36,11 @@ final class RatisMember implements MeasuredMember {
   RatisMember(TrialSetup setup) throws Exception {
     List<RaftPeer> peers =
         IntStream.range(0, MEMBERS)
-            .mapToObj(
-                i ->
-                    RaftPeer.newBuilder()
-                        .setId("m" + i)
-                        .setAddress(setup.addresses(i).getFirst())
-                        .build())
+            .mapToObj(i ->
+                RaftPeer.newBuilder()
+                    .setId("m" + i)
+                    .setAddress(setup.addresses(i).getFirst())
+                    .build())
             .toList();
     var properties = new RaftProperties();
     RaftServerConfigKeys.setStorageDir(properties, List.of(setup.directory("member").toFile()));
@@ -78,12 +77,11 @@ final class RatisMember implements MeasuredMember {
             .build();
     return server
         .submitClientRequestAsync(request)
-        .thenAccept(
-            reply -> {
-              if (!reply.isSuccess()) {
-                throw new CompletionException(reply.getException());
-              }
-            });
+        .thenAccept(reply -> {
+          if (!reply.isSuccess()) {
+            throw new CompletionException(reply.getException());
+          }
+        });
   }
 
   private static final class Machine extends BaseStateMachine {

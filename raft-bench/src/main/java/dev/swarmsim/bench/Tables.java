@@ -47,10 +47,9 @@ final class Tables {
     if (!failovers.isEmpty()) {
       System.out.printf(
           "%n| after kill -9 of the leader | ms without writes | trials |%n| --- | --- | --- |%n");
-      failovers.forEach(
-          (subject, all) ->
-              System.out.printf(
-                  "| %s | %s | %d |%n", subject, spread(all, millis -> millis), all.size()));
+      failovers.forEach((subject, all) ->
+          System.out.printf(
+              "| %s | %s | %d |%n", subject, spread(all, millis -> millis), all.size()));
     }
     failovers.clear();
   }
@@ -67,32 +66,31 @@ final class Tables {
         "%n| %s | each second | ratio to %s | p50 µs | p99 µs | CPU µs each | rounds that count |"
             + " other load, cores | warm-up, s |%n|%s%n",
         title, first, " --- |".repeat(9));
-    rows.forEach(
-        (subject, row) -> {
-          List<GroupTrial.Measurement> all = row.rounds();
-          List<GroupTrial.Measurement> rounds = counted(all);
-          boolean compared = quiet && !rounds.isEmpty() && !reference.isEmpty();
-          System.out.printf(
-              Locale.ROOT,
-              "| %s | %s | %s | %s | %s | %s | %d of %d | %.2f | %.0f%s |%n",
-              subject,
-              spread(rounds, perSecond),
-              compared
-                  ? String.format(
-                      Locale.ROOT, "%.2f", median(rounds, perSecond) / median(reference, perSecond))
-                  : "",
-              spread(rounds, round -> round.load().p50Micros()),
-              spread(rounds, round -> round.load().p99Micros()),
-              rounds.isEmpty()
-                  ? ""
-                  : String.format(
-                      Locale.ROOT, "%.1f", median(rounds, GroupTrial.Measurement::cpuMicros)),
-              rounds.size(),
-              all.size(),
-              median(all, GroupTrial.Measurement::otherCores),
-              median(row.warmUps(), WarmUp::seconds),
-              row.warmUps().stream().allMatch(WarmUp::complete) ? "" : ", cut short");
-        });
+    rows.forEach((subject, row) -> {
+      List<GroupTrial.Measurement> all = row.rounds();
+      List<GroupTrial.Measurement> rounds = counted(all);
+      boolean compared = quiet && !rounds.isEmpty() && !reference.isEmpty();
+      System.out.printf(
+          Locale.ROOT,
+          "| %s | %s | %s | %s | %s | %s | %d of %d | %.2f | %.0f%s |%n",
+          subject,
+          spread(rounds, perSecond),
+          compared
+              ? String.format(
+                  Locale.ROOT, "%.2f", median(rounds, perSecond) / median(reference, perSecond))
+              : "",
+          spread(rounds, round -> round.load().p50Micros()),
+          spread(rounds, round -> round.load().p99Micros()),
+          rounds.isEmpty()
+              ? ""
+              : String.format(
+                  Locale.ROOT, "%.1f", median(rounds, GroupTrial.Measurement::cpuMicros)),
+          rounds.size(),
+          all.size(),
+          median(all, GroupTrial.Measurement::otherCores),
+          median(row.warmUps(), WarmUp::seconds),
+          row.warmUps().stream().allMatch(WarmUp::complete) ? "" : ", cut short");
+    });
     if (!quiet) {
       System.out.printf(
           "%nOther processes took more than %s cores, so this table has no ratios.%n",

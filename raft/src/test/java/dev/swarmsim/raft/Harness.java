@@ -154,10 +154,9 @@ final class Harness {
   /** Cuts these members off from the others. */
   void cutOff(Integer... ids) {
     List<Integer> inside = List.of(ids);
-    lose(
-        envelope ->
-            inside.contains((int) envelope.from().value())
-                != inside.contains((int) envelope.to().value()));
+    lose(envelope ->
+        inside.contains((int) envelope.from().value())
+            != inside.contains((int) envelope.to().value()));
   }
 
   void heal() {

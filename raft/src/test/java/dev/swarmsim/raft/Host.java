@@ -112,14 +112,13 @@ final class Host {
       Effect.Persist persist = unwritten.removeFirst();
       disk.write(persist);
       durableNumber = persist.number();
-      waiting.removeIf(
-          send -> {
-            boolean ready = send.afterPersist() <= durableNumber;
-            if (ready) {
-              harness.post(id, send.to(), send.message());
-            }
-            return ready;
-          });
+      waiting.removeIf(send -> {
+        boolean ready = send.afterPersist() <= durableNumber;
+        if (ready) {
+          harness.post(id, send.to(), send.message());
+        }
+        return ready;
+      });
       step(new Input.Persisted(durableNumber));
     }
   }

@@ -401,10 +401,9 @@ final class LogBugs {
     private static boolean conflicts(LogView log, Message.AppendRequest append) {
       return log.termAt(append.previous().index()) == append.previous().term()
           && append.entries().stream()
-              .anyMatch(
-                  entry ->
-                      log.termAt(entry.index()) != RaftLog.UNKNOWN_TERM
-                          && log.termAt(entry.index()) != entry.term());
+              .anyMatch(entry ->
+                  log.termAt(entry.index()) != RaftLog.UNKNOWN_TERM
+                      && log.termAt(entry.index()) != entry.term());
     }
 
     @Override

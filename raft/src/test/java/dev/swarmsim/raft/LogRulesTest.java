@@ -75,10 +75,9 @@ class LogRulesTest {
     five.cutOff(1, 2);
     five.propose(1, "a");
     five.heal();
-    five.lose(
-        envelope ->
-            envelope.message() instanceof AppendRequest append
-                && append.entries().stream().anyMatch(entry -> entry.term() == 3));
+    five.lose(envelope ->
+        envelope.message() instanceof AppendRequest append
+            && append.entries().stream().anyMatch(entry -> entry.term() == 3));
 
     five.campaign(2);
     five.pass(3);

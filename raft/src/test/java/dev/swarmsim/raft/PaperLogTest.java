@@ -187,12 +187,11 @@ class PaperLogTest {
 
     assertEquals(
         Stream.of(2, 3)
-            .map(
-                id ->
-                    new Harness.Envelope(
-                        SingleMember.SELF,
-                        new MemberId(id),
-                        new VoteRequest(3, at(index, term), false)))
+            .map(id ->
+                new Harness.Envelope(
+                    SingleMember.SELF,
+                    new MemberId(id),
+                    new VoteRequest(3, at(index, term), false)))
             .toList(),
         follower.takeSent());
   }

@@ -63,10 +63,9 @@ class ScriptedBugTest {
     group.start(1, disk(3, 3, 1, 2, 2, 3));
     group.start(2, disk(3, 3, 1, 2, 2, 3));
     group.start(3, disk(3, 3, 1));
-    group.lose(
-        envelope ->
-            touches(envelope, 3)
-                || (envelope.message() instanceof AppendRequest append && append.commit() > 1));
+    group.lose(envelope ->
+        touches(envelope, 3)
+            || (envelope.message() instanceof AppendRequest append && append.commit() > 1));
     group.host(3).step(new Input.Woken());
     group.campaign(1);
     invariants.check(group.node(1));
@@ -197,10 +196,9 @@ class ScriptedBugTest {
       leader = (int) group.leader().orElseThrow().id().value();
       rival = leader % 3 + 1;
       long term = group.node(leader).term();
-      group.lose(
-          envelope ->
-              (touches(envelope, leader) && touches(envelope, rival))
-                  || (envelope.to().value() == leader && envelope.message().term() > term));
+      group.lose(envelope ->
+          (touches(envelope, leader) && touches(envelope, rival))
+              || (envelope.to().value() == leader && envelope.message().term() > term));
       for (int tick = 0; tick < 30 && group.node(rival).role() != Role.LEADER; tick++) {
         group.pass(1);
       }

@@ -20,10 +20,9 @@ class TopologyTest {
 
   /** Only these links work, both ways. */
   private static void onlyLinks(Harness group, Set<String> links) {
-    group.lose(
-        envelope ->
-            !links.contains(envelope.from() + "-" + envelope.to())
-                && !links.contains(envelope.to() + "-" + envelope.from()));
+    group.lose(envelope ->
+        !links.contains(envelope.from() + "-" + envelope.to())
+            && !links.contains(envelope.to() + "-" + envelope.from()));
   }
 
   private static long highestCommit(Harness group, int voters) {

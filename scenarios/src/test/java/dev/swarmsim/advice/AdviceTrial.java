@@ -214,11 +214,9 @@ final class AdviceTrial {
     afterMildRepair()
         .filter(mild -> mild.isOneCluster() && !mild.objects().isEmpty())
         .filter(mild -> mild.objects().containsAll(after.objects()))
-        .ifPresent(
-            mild ->
-                harms.add(
-                    "it forces, restores or erases, although a mild repair keeps "
-                        + mild.objects()));
+        .ifPresent(mild ->
+            harms.add(
+                "it forces, restores or erases, although a mild repair keeps " + mild.objects()));
   }
 
   /**

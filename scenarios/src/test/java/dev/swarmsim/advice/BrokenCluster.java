@@ -67,11 +67,10 @@ final class BrokenCluster {
     stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed).watchedBy(log), 0);
     stage
         .violations()
-        .listen(
-            violation -> {
-              violations++;
-              transcript.add("violation: " + violation);
-            });
+        .listen(violation -> {
+          violations++;
+          transcript.add("violation: " + violation);
+        });
     if (isSwarm()) {
       SwarmCluster.of(stage.cluster()).watchedBy(new KeyKeeper());
     } else if (damage == Damage.STATIC_PODS) {
@@ -133,13 +132,12 @@ final class BrokenCluster {
     var unused =
         result
             .result()
-            .thenAccept(
-                end -> {
-                  if (end.exitCode() == 0) {
-                    acknowledged.add(name);
-                    transcript.add("%s has created %s".formatted(machine, name));
-                  }
-                });
+            .thenAccept(end -> {
+              if (end.exitCode() == 0) {
+                acknowledged.add(name);
+                transcript.add("%s has created %s".formatted(machine, name));
+              }
+            });
   }
 
   private void backUp(String machine) {

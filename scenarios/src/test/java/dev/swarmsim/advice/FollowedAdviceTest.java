@@ -22,9 +22,8 @@ class FollowedAdviceTest {
 
   static Stream<Arguments> seeds() {
     return Stream.of(Damage.values())
-        .flatMap(
-            damage ->
-                LongStream.range(FROM, FROM + RUNS).mapToObj(seed -> Arguments.of(damage, seed)));
+        .flatMap(damage ->
+            LongStream.range(FROM, FROM + RUNS).mapToObj(seed -> Arguments.of(damage, seed)));
   }
 
   @Tag("slow")

@@ -23,15 +23,14 @@ final class Compatibility {
     var breaks = new ArrayList<String>();
     release
         .types()
-        .forEach(
-            (name, promised) -> {
-              List<String> problems =
-                  reader
-                      .signatures(name)
-                      .map(today -> changes(name, promised, today, release))
-                      .orElse(List.of("is gone or no longer public"));
-              problems.forEach(problem -> breaks.add(name + " " + problem));
-            });
+        .forEach((name, promised) -> {
+          List<String> problems =
+              reader
+                  .signatures(name)
+                  .map(today -> changes(name, promised, today, release))
+                  .orElse(List.of("is gone or no longer public"));
+          problems.forEach(problem -> breaks.add(name + " " + problem));
+        });
     return breaks;
   }
 
@@ -66,14 +65,13 @@ final class Compatibility {
     String artifact = modules.containing(name).orElseThrow().artifact();
     release
         .artifacts()
-        .forEach(
-            (released, delivered) -> {
-              if (delivered.contains(promised.artifact())
-                  && !modules.deliveredBy(released).contains(artifact)) {
-                problems.add(
-                    "is in %s, which users of %s do not receive".formatted(artifact, released));
-              }
-            });
+        .forEach((released, delivered) -> {
+          if (delivered.contains(promised.artifact())
+              && !modules.deliveredBy(released).contains(artifact)) {
+            problems.add(
+                "is in %s, which users of %s do not receive".formatted(artifact, released));
+          }
+        });
     return problems;
   }
 

@@ -55,12 +55,11 @@ record Manual(SortedMap<String, String> pages, Set<String> leftOut) {
   /** Returns each word in code that is not left out, with the first page that has it. */
   SortedMap<String, String> wordsInCode() {
     var words = new TreeMap<String, String>();
-    pages.forEach(
-        (page, text) -> {
-          for (MatchResult code : CODE.matcher(text).results().toList()) {
-            WORD.matcher(code.group()).results().forEach(w -> words.putIfAbsent(w.group(), page));
-          }
-        });
+    pages.forEach((page, text) -> {
+      for (MatchResult code : CODE.matcher(text).results().toList()) {
+        WORD.matcher(code.group()).results().forEach(w -> words.putIfAbsent(w.group(), page));
+      }
+    });
     words.keySet().removeAll(leftOut);
     return words;
   }

@@ -93,14 +93,13 @@ final class NextRelease {
     release.types().forEach((type, promised) -> addLeaks(type, promised, problems));
     addNamesInManual(problems);
     ExampleUses.in(manual, modules)
-        .forEach(
-            (element, page) -> {
-              if (!isPromised(element)) {
-                problems.add(
-                    "%s: an example uses %s, which is internal; use only supported members"
-                        .formatted(page, describe(element)));
-              }
-            });
+        .forEach((element, page) -> {
+          if (!isPromised(element)) {
+            problems.add(
+                "%s: an example uses %s, which is internal; use only supported members"
+                    .formatted(page, describe(element)));
+          }
+        });
     return problems;
   }
 

@@ -118,23 +118,21 @@ record Release(
   String differencesFrom(Release previous) {
     var text = new StringBuilder("# Written by scripts/record-release; do not edit.\n");
     text.append(lines(ABSENT + "artifact ", previous.artifacts.keySet(), artifacts.keySet()));
-    artifacts.forEach(
-        (artifact, all) -> {
-          if (!all.equals(previous.artifacts.get(artifact))) {
-            text.append("artifact %s delivers %s\n".formatted(artifact, String.join(" ", all)));
-          }
-        });
+    artifacts.forEach((artifact, all) -> {
+      if (!all.equals(previous.artifacts.get(artifact))) {
+        text.append("artifact %s delivers %s\n".formatted(artifact, String.join(" ", all)));
+      }
+    });
     text.append(lines(ABSENT + "type ", previous.types.keySet(), types.keySet()));
-    types.forEach(
-        (typeName, type) -> {
-          Type before = previous.typeOrEmpty(typeName);
-          String changes =
-              lines("  " + ABSENT, before.signatures(), type.signatures())
-                  + lines("  ", type.signatures(), before.signatures());
-          if (!changes.isEmpty() || !type.artifact().equals(before.artifact())) {
-            text.append("type %s in %s\n%s".formatted(typeName, type.artifact(), changes));
-          }
-        });
+    types.forEach((typeName, type) -> {
+      Type before = previous.typeOrEmpty(typeName);
+      String changes =
+          lines("  " + ABSENT, before.signatures(), type.signatures())
+              + lines("  ", type.signatures(), before.signatures());
+      if (!changes.isEmpty() || !type.artifact().equals(before.artifact())) {
+        text.append("type %s in %s\n%s".formatted(typeName, type.artifact(), changes));
+      }
+    });
     text.append(lines("supported ", supported, previous.supported));
     text.append(lines(ABSENT + "growing ", previous.growing, growing));
     text.append(lines("growing ", growing, previous.growing));

@@ -146,10 +146,9 @@ final class SignatureReader {
   List<String> nestedIn(String name) {
     TypeElement type = element(name);
     return ElementFilter.typesIn(type.getEnclosedElements()).stream()
-        .filter(
-            nested ->
-                isAccessible(nested)
-                    && !(isProtobuf(type) && nested.getSimpleName().toString().endsWith("Builder")))
+        .filter(nested ->
+            isAccessible(nested)
+                && !(isProtobuf(type) && nested.getSimpleName().toString().endsWith("Builder")))
         .map(nested -> text(nested.getQualifiedName()))
         .toList();
   }
@@ -199,11 +198,10 @@ final class SignatureReader {
                 .collect(Collectors.joining(", ", "(", ")"));
     List<String> modifiers =
         modifiers(type).stream()
-            .filter(
-                word ->
-                    kind.equals("class")
-                        || word.equals("protected")
-                        || (word.equals("sealed") && kind.equals("interface")))
+            .filter(word ->
+                kind.equals("class")
+                    || word.equals("protected")
+                    || (word.equals("sealed") && kind.equals("interface")))
             .toList();
     return new Signature(modifiers, kind + typeParameters(type) + components);
   }
@@ -311,13 +309,12 @@ final class SignatureReader {
     return generic.getTypeParameters().isEmpty()
         ? ""
         : generic.getTypeParameters().stream()
-            .map(
-                parameter ->
-                    parameter
-                        + " extends "
-                        + parameter.getBounds().stream()
-                            .map(SignatureReader::text)
-                            .collect(Collectors.joining(" & ")))
+            .map(parameter ->
+                parameter
+                    + " extends "
+                    + parameter.getBounds().stream()
+                        .map(SignatureReader::text)
+                        .collect(Collectors.joining(" & ")))
             .collect(Collectors.joining(", ", "<", ">"))
             .replace(" extends Object", "");
   }

@@ -87,24 +87,19 @@ class SupportedApiTest {
   void successorIsAcceptedWhereverItsRecordIs() {
     var missing = new ArrayList<String>();
     SortedMap<String, List<Signature>> all = supportedSignatures();
-    SUCCESSORS.forEach(
-        (record, successor) -> {
-          assertTrue(
-              all.get(record).stream().anyMatch(s -> s.text().matches(successor + " to\\w+\\(\\)")),
-              record + " does not convert");
-          all.forEach(
-              (type, signatures) ->
-                  signatures.stream()
-                      .filter(signature -> signature.text().matches(".*\\(.*" + record + "[,)].*"))
-                      .filter(signature -> !isReplaced(type, signature))
-                      .map(
-                          signature ->
-                              new Signature(
-                                  signature.modifiers(),
-                                  signature.text().replace(record, successor)))
-                      .filter(overload -> !signatures.contains(overload))
-                      .forEach(overload -> missing.add(type + ": " + overload)));
-        });
+    SUCCESSORS.forEach((record, successor) -> {
+      assertTrue(
+          all.get(record).stream().anyMatch(s -> s.text().matches(successor + " to\\w+\\(\\)")),
+          record + " does not convert");
+      all.forEach((type, signatures) ->
+          signatures.stream()
+              .filter(signature -> signature.text().matches(".*\\(.*" + record + "[,)].*"))
+              .filter(signature -> !isReplaced(type, signature))
+              .map(signature ->
+                  new Signature(signature.modifiers(), signature.text().replace(record, successor)))
+              .filter(overload -> !signatures.contains(overload))
+              .forEach(overload -> missing.add(type + ": " + overload)));
+    });
 
     assertNone("overloads are missing", missing);
   }
@@ -146,10 +141,9 @@ class SupportedApiTest {
     boolean whole =
         module.types().stream()
             .filter(inPackage.asMatchPredicate())
-            .allMatch(
-                type ->
-                    supported.contains(type.replaceFirst("OrBuilder$", ""))
-                        || reader.signatures(type).isEmpty());
+            .allMatch(type ->
+                supported.contains(type.replaceFirst("OrBuilder$", ""))
+                    || reader.signatures(type).isEmpty());
     return whole
         ? "<p>Supported API: all public types."
         : "<p>Supported API: %s. The other types are internal.".formatted(String.join(", ", names));

@@ -25,11 +25,8 @@ final class ClassCycles {
     var reaches = new TreeMap<String, Set<String>>();
     uses.keySet().forEach(name -> reaches.put(name, reachable(uses, name)));
     return uses.keySet().stream()
-        .map(
-            name ->
-                reaches.get(name).stream()
-                    .filter(other -> reaches.get(other).contains(name))
-                    .toList())
+        .map(name ->
+            reaches.get(name).stream().filter(other -> reaches.get(other).contains(name)).toList())
         .max(Comparator.comparingInt(List::size))
         .orElseThrow();
   }

@@ -40,9 +40,8 @@ class DependencyRulesTest {
   /** Some released packages have their records in one module and their adapters in a higher one. */
   private static String module(JavaClass one) {
     return one.getSource()
-        .map(
-            source ->
-                source.getUri().toString().replaceFirst("/dev/swarmsim/(?!.*/dev/swarmsim/).*", ""))
+        .map(source ->
+            source.getUri().toString().replaceFirst("/dev/swarmsim/(?!.*/dev/swarmsim/).*", ""))
         .orElse("");
   }
 

@@ -64,11 +64,10 @@ final class PlugInRules {
                   "not use a released adapter",
                   one ->
                       one.getAccessesFromSelf().stream()
-                          .filter(
-                              access ->
-                                  ReleasedAdapters.contains(access.getTargetOwner())
-                                      && !access.getName().matches("to[A-Z]\\w+|of|parser")
-                                      && !access.getTargetOwner().getPackageName().endsWith(".why"))
+                          .filter(access ->
+                              ReleasedAdapters.contains(access.getTargetOwner())
+                                  && !access.getName().matches("to[A-Z]\\w+|of|parser")
+                                  && !access.getTargetOwner().getPackageName().endsWith(".why"))
                           .map(JavaAccess::getDescription)));
 
   private PlugInRules() {}
@@ -83,24 +82,21 @@ final class PlugInRules {
     }
     Stream<String> types =
         one.getDirectDependenciesFromSelf().stream()
-            .filter(
-                dependency ->
-                    OF_ONE_ORCHESTRATOR.matcher(dependency.getTargetClass().getName()).matches())
+            .filter(dependency ->
+                OF_ONE_ORCHESTRATOR.matcher(dependency.getTargetClass().getName()).matches())
             .map(Dependency::getDescription);
     // A file leaves out the orchestrator that is the default.
     boolean writesFiles = one.getPackageName().equals(SIMULATOR + "scenario.write");
     Stream<String> profiles =
         one.getAccessesFromSelf().stream()
-            .filter(
-                access ->
-                    access
-                        .getTargetOwner()
-                        .getName()
-                        .matches(SIMULATOR + "scenario.Orchestrator(Profile)?"))
-            .filter(
-                access ->
-                    access.getName().matches("SWARM|KUBERNETES")
-                        || (access.getName().equals("isDefault") && !writesFiles))
+            .filter(access ->
+                access
+                    .getTargetOwner()
+                    .getName()
+                    .matches(SIMULATOR + "scenario.Orchestrator(Profile)?"))
+            .filter(access ->
+                access.getName().matches("SWARM|KUBERNETES")
+                    || (access.getName().equals("isDefault") && !writesFiles))
             .map(JavaAccess::getDescription);
     return Stream.of(typeTests, types, profiles).flatMap(Function.identity());
   }

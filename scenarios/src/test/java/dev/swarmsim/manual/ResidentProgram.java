@@ -80,10 +80,9 @@ final class ResidentProgram implements AutoCloseable {
       Thread untilSignal =
           Thread.ofPlatform()
               .daemon()
-              .start(
-                  () -> {
-                    boolean unused = messages.hasNext();
-                  });
+              .start(() -> {
+                boolean unused = messages.hasNext();
+              });
       var context =
           new CliContext(
               new TreeMap<>(Map.of("SWARMSIM_FAILURES", "off")),

@@ -84,9 +84,8 @@ class SchemaTest {
           .map(Problem::message)
           .filter(message -> message.contains(UNKNOWN) && message.contains(KNOWN_KEYS))
           .map(message -> message.split(KNOWN_KEYS, -1)[1].split(", ", -1))
-          .map(
-              keys ->
-                  Stream.concat(Stream.of(keys), mapping.keySet().stream().map(String.class::cast)))
+          .map(keys ->
+              Stream.concat(Stream.of(keys), mapping.keySet().stream().map(String.class::cast)))
           .map(keys -> Set.copyOf(keys.toList()))
           .findFirst();
     }

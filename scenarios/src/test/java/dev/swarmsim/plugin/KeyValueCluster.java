@@ -172,11 +172,10 @@ final class KeyValueCluster implements SimCluster, ClusterView, GroupLinks {
       @Override
       public CompletableFuture<Result> run(String machine, String line) {
         return execute(machine, line)
-            .handle(
-                (output, failure) ->
-                    failure == null
-                        ? new Result(0, output, "")
-                        : new Result(1, "", failure.getCause().getMessage()));
+            .handle((output, failure) ->
+                failure == null
+                    ? new Result(0, output, "")
+                    : new Result(1, "", failure.getCause().getMessage()));
       }
     };
   }

@@ -70,11 +70,10 @@ final class CommitRate {
       var unused =
           leader
               .propose(COMMAND)
-              .whenComplete(
-                  (result, failure) -> {
-                    committed.add(failure == null ? 1 : 0);
-                    permits.release();
-                  });
+              .whenComplete((result, failure) -> {
+                committed.add(failure == null ? 1 : 0);
+                permits.release();
+              });
     }
     long inTime = committed.sum();
     permits.acquire(inFlight);

@@ -53,14 +53,12 @@ class FreshJvmTest {
     List<String> here = here(TWO_SCENARIOS, SEED);
 
     return ENVIRONMENTS.entrySet().stream()
-        .map(
-            environment ->
-                dynamicTest(
-                    "with " + environment.getKey(),
-                    () ->
-                        assertEquals(
-                            here,
-                            fresh(thisJdk(), environment.getValue(), "direct", TWO_SCENARIOS))));
+        .map(environment ->
+            dynamicTest(
+                "with " + environment.getKey(),
+                () ->
+                    assertEquals(
+                        here, fresh(thisJdk(), environment.getValue(), "direct", TWO_SCENARIOS))));
   }
 
   @TestFactory
@@ -68,11 +66,10 @@ class FreshJvmTest {
     List<String> here = here(TWO_SCENARIOS, SEED);
 
     return Jdks.others().stream()
-        .map(
-            jdk ->
-                dynamicTest(
-                    "on " + jdk,
-                    () -> assertEquals(here, fresh(jdk, List.of(), "direct", TWO_SCENARIOS))));
+        .map(jdk ->
+            dynamicTest(
+                "on " + jdk,
+                () -> assertEquals(here, fresh(jdk, List.of(), "direct", TWO_SCENARIOS))));
   }
 
   @Test

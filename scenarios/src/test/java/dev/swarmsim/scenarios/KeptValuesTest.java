@@ -233,10 +233,9 @@ class KeptValuesTest {
     while (run.step()) {
       Iterator<Object> kept = values.values().stream().map(Supplier::get).toList().iterator();
       discardKeptValues(cluster);
-      values.forEach(
-          (name, value) ->
-              assertEquals(
-                  value.get(), kept.next(), () -> name + " at " + run.stage().nowNanos() + " ns"));
+      values.forEach((name, value) ->
+          assertEquals(
+              value.get(), kept.next(), () -> name + " at " + run.stage().nowNanos() + " ns"));
     }
   }
 

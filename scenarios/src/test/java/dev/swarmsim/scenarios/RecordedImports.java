@@ -158,24 +158,22 @@ final class RecordedImports {
   private static String describe(String subject, SwarmFile before, SwarmFile now) {
     if (subject.equals("nodes")) {
       return now.objects().getNodesList().stream()
-          .map(
-              node ->
-                  List.of(
-                          node.getDescription().getHostname(),
-                          node.getStatus().getState(),
-                          node.getSpec().getAvailability(),
-                          node.getRole())
-                      .toString())
+          .map(node ->
+              List.of(
+                      node.getDescription().getHostname(),
+                      node.getStatus().getState(),
+                      node.getSpec().getAvailability(),
+                      node.getRole())
+                  .toString())
           .sorted()
           .toList()
           .toString();
     }
     List<String> old = before.objects().getTasksList().stream().map(Task::getId).toList();
     return now.objects().getTasksList().stream()
-        .filter(
-            task ->
-                task.getServiceId().equals(subject)
-                    && task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE)
+        .filter(task ->
+            task.getServiceId().equals(subject)
+                && task.getDesiredStateValue() <= TaskState.COMPLETE_VALUE)
         .collect(
             Collectors.groupingBy(
                 task -> (old.contains(task.getId()) ? "kept " : "new ") + phase(task),

@@ -358,11 +358,10 @@ class RecordedKubernetesSessionsTest {
     assertEquals(
         List.of(),
         restored.differingResponses().stream()
-            .filter(
-                one ->
-                    !one.matches(
-                        "(?s)call \\d+, GET .*|.*(the drain also needs|left out an owner|is exempt"
-                            + " from Pod Security|disks work normally).*"))
+            .filter(one ->
+                !one.matches(
+                    "(?s)call \\d+, GET .*|.*(the drain also needs|left out an owner|is exempt"
+                        + " from Pod Security|disks work normally).*"))
             .toList());
     assertEquals(List.of(), world.live().violations().first());
   }

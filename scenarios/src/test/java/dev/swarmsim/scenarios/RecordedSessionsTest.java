@@ -50,30 +50,25 @@ class RecordedSessionsTest {
   @TestFactory
   Stream<DynamicTest> everyRequestHasItsRecordedStatusInThisBuild() {
     return SESSIONS.stream()
-        .map(
-            session ->
-                dynamicTest(
-                    session,
-                    () ->
-                        assertEquals(
-                            "other status []",
-                            new SessionSummary().apply(journal(session)).get(1))));
+        .map(session ->
+            dynamicTest(
+                session,
+                () ->
+                    assertEquals(
+                        "other status []", new SessionSummary().apply(journal(session)).get(1))));
   }
 
   @TestFactory
   @Tag("slow")
   Stream<DynamicTest> swarmIsRestoredCompletelyInAnotherBuild() {
     return BUILDS.entrySet().stream()
-        .flatMap(
-            build -> {
-              Function<String, List<String>> there = summary(build.getValue());
-              return SESSIONS.stream()
-                  .map(
-                      session ->
-                          dynamicTest(
-                              session + " with " + build.getKey(),
-                              () -> comesBack(session, there)));
-            });
+        .flatMap(build -> {
+          Function<String, List<String>> there = summary(build.getValue());
+          return SESSIONS.stream()
+              .map(session ->
+                  dynamicTest(
+                      session + " with " + build.getKey(), () -> comesBack(session, there)));
+        });
   }
 
   private static void comesBack(String session, Function<String, List<String>> there) {
@@ -93,14 +88,13 @@ class RecordedSessionsTest {
     Function<String, List<String>> there =
         summary(new ChangedBuild(new Change("(?<!\")\\bWoken\\b", "Awakened")));
     return SESSIONS.stream()
-        .map(
-            session ->
-                dynamicTest(
-                    session,
-                    () ->
-                        assertEquals(
-                            new SessionSummary().apply(journal(session)),
-                            there.apply(journal(session)))));
+        .map(session ->
+            dynamicTest(
+                session,
+                () ->
+                    assertEquals(
+                        new SessionSummary().apply(journal(session)),
+                        there.apply(journal(session)))));
   }
 
   @SuppressWarnings("unchecked")

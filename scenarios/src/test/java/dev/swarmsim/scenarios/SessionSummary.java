@@ -80,16 +80,12 @@ public final class SessionSummary implements Function<String, List<String>> {
     }
     objects
         .all(ObjectKind.SERVICE)
-        .forEach(
-            service -> {
-              String name = service.getSpec().getAnnotations().getName();
-              lines.add(line("service " + name, service.getSpec()));
-              lines.add(
-                  "running "
-                      + name
-                      + " "
-                      + stage.facts().running(Optional.of(name), Optional.empty()));
-            });
+        .forEach(service -> {
+          String name = service.getSpec().getAnnotations().getName();
+          lines.add(line("service " + name, service.getSpec()));
+          lines.add(
+              "running " + name + " " + stage.facts().running(Optional.of(name), Optional.empty()));
+        });
     objects.all(ObjectKind.SECRET).forEach(secret -> lines.add(line("secret", secret.getSpec())));
     objects.all(ObjectKind.CONFIG).forEach(config -> lines.add(line("config", config.getSpec())));
     objects

@@ -53,20 +53,19 @@ class ShippedScenariosTest {
   @TestFactory
   Stream<DynamicContainer> everyScenarioHasADescription() {
     return ShippedScenarios.files().stream()
-        .map(
-            file ->
-                dynamicContainer(
-                    file.getFileName().toString(),
-                    Stream.of(
-                        dynamicTest(
-                            "is named as its file is",
-                            () ->
-                                assertEquals(
-                                    file.getFileName().toString(),
-                                    ScenarioTests.readSpec(file).name() + ".yaml")),
-                        dynamicTest(
-                            "has an about",
-                            () -> assertFalse(ScenarioTests.readSpec(file).about().isBlank())))));
+        .map(file ->
+            dynamicContainer(
+                file.getFileName().toString(),
+                Stream.of(
+                    dynamicTest(
+                        "is named as its file is",
+                        () ->
+                            assertEquals(
+                                file.getFileName().toString(),
+                                ScenarioTests.readSpec(file).name() + ".yaml")),
+                    dynamicTest(
+                        "has an about",
+                        () -> assertFalse(ScenarioTests.readSpec(file).about().isBlank())))));
   }
 
   /** The scenarios that pass without their faults, each with the reason. */
@@ -89,11 +88,10 @@ class ShippedScenariosTest {
 
   static Stream<Path> withFaults() {
     return ShippedScenarios.files().stream()
-        .filter(
-            file -> {
-              ScenarioSpec scenario = ScenarioTests.readSpec(file);
-              return !withoutFaults(scenario).equals(scenario);
-            });
+        .filter(file -> {
+          ScenarioSpec scenario = ScenarioTests.readSpec(file);
+          return !withoutFaults(scenario).equals(scenario);
+        });
   }
 
   @Tag("slow")

@@ -33,10 +33,9 @@ record ClientFaultHandler(ClientNetwork network, HttpHandler next) implements Ht
       return network
           .inject(fault, requests)
           .map(problem -> HttpResponse.text(409, problem + "\n"))
-          .orElseGet(
-              () ->
-                  HttpResponse.text(
-                      200, "at %s %s: %s\n".formatted(subject, requests, fault.effect())));
+          .orElseGet(() ->
+              HttpResponse.text(
+                  200, "at %s %s: %s\n".formatted(subject, requests, fault.effect())));
     } catch (IllegalArgumentException malformed) {
       return HttpResponse.text(400, malformed.getMessage() + "\n");
     }

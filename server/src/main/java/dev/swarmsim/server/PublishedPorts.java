@@ -149,11 +149,10 @@ final class PublishedPorts {
   /** Returns the handler for a published port of a node. */
   static HttpHandler handler(LiveWorld world, String node, int port) {
     return request ->
-        world.enter(
-            stage ->
-                routes(stage).route(node, port) instanceof Route.Open open
-                    ? respond(open, request, bytes -> routes(stage).carries(node, open, bytes))
-                    : HttpResponse.hangUp());
+        world.enter(stage ->
+            routes(stage).route(node, port) instanceof Route.Open open
+                ? respond(open, request, bytes -> routes(stage).carries(node, open, bytes))
+                : HttpResponse.hangUp());
   }
 
   private static HttpResponse respond(Route.Open route, HttpRequest request, IntPredicate fits) {

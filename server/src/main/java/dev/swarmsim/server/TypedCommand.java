@@ -49,21 +49,19 @@ record TypedCommand(long startNanos, String node, String program, String line, b
             .replaceFirst("(?s)<<<.*", "<<< ...");
     return request
         .parameter("on")
-        .or(
-            () ->
-                stage.names().stream()
-                    .filter(node -> docker || stage.cluster().acceptsCommands(node))
-                    .findFirst())
+        .or(() ->
+            stage.names().stream()
+                .filter(node -> docker || stage.cluster().acceptsCommands(node))
+                .findFirst())
         .or(() -> stage.names().stream().findFirst())
         .filter(stage.names()::contains)
-        .map(
-            node ->
-                new TypedCommand(
-                    stage.nowNanos(),
-                    node,
-                    program,
-                    line,
-                    program.equals("kubectl") && SecretErrors.isAboutSecret(request)));
+        .map(node ->
+            new TypedCommand(
+                stage.nowNanos(),
+                node,
+                program,
+                line,
+                program.equals("kubectl") && SecretErrors.isAboutSecret(request)));
   }
 
   /** Of a line of the shell, only the commands of clients are shown, without what is expanded. */

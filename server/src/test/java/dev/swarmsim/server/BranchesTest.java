@@ -109,16 +109,14 @@ class BranchesTest {
   private static void requestAgain(
       LiveWorld world, AtomicLong clock, int left, CompletableFuture<Long> end) {
     CompletableFuture<?> unused =
-        world.enter(
-            stage -> {
-              clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(10));
-              return left == 0
-                  ? end.complete(stage.nowNanos())
-                  : CompletableFuture.runAsync(
-                          () -> requestAgain(world, clock, left - 1, end),
-                          Thread::startVirtualThread)
-                      .join();
-            });
+        world.enter(stage -> {
+          clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(10));
+          return left == 0
+              ? end.complete(stage.nowNanos())
+              : CompletableFuture.runAsync(
+                      () -> requestAgain(world, clock, left - 1, end), Thread::startVirtualThread)
+                  .join();
+        });
   }
 
   private static Map<?, ?> feed(ServedSwarm swarm, String query) {

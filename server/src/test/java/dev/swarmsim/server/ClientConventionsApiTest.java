@@ -91,13 +91,12 @@ class ClientConventionsApiTest {
   void metricsUseDockersStatesAndCountAllEvents() {
     swarm
         .world()
-        .enter(
-            stage -> {
-              for (int i = 0; i < 300; i++) {
-                stage.engine("w1").orElseThrow().volumes().create("v" + i, "", Map.of(), Map.of());
-              }
-              return null;
-            })
+        .enter(stage -> {
+          for (int i = 0; i < 300; i++) {
+            stage.engine("w1").orElseThrow().volumes().create("v" + i, "", Map.of(), Map.of());
+          }
+          return null;
+        })
         .join();
 
     String metrics = swarm.control("GET", "/metrics").body();

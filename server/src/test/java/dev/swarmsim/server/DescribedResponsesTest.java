@@ -84,13 +84,12 @@ class DescribedResponsesTest {
     statuses.remove("GET /containers/{}/attach/ws");
 
     rejections.forEach(rejected -> assertEquals(Set.of(501), statuses.remove(rejected), rejected));
-    statuses.forEach(
-        (operation, seen) -> {
-          assertTrue(seen.stream().anyMatch(status -> status < 300), operation + " " + seen);
-          boolean canFail = operation.contains("{}") || operation.startsWith("POST");
-          boolean rejected = seen.stream().anyMatch(status -> status >= 400);
-          assertTrue(rejected || !canFail || operation.endsWith("/prune"), operation + " " + seen);
-        });
+    statuses.forEach((operation, seen) -> {
+      assertTrue(seen.stream().anyMatch(status -> status < 300), operation + " " + seen);
+      boolean canFail = operation.contains("{}") || operation.startsWith("POST");
+      boolean rejected = seen.stream().anyMatch(status -> status >= 400);
+      assertTrue(rejected || !canFail || operation.endsWith("/prune"), operation + " " + seen);
+    });
   }
 
   private static List<String> problems(ApiDescription description, ApiTour.Exchange reply) {

@@ -30,17 +30,16 @@ record FlatSchema(
     if (schema.get("allOf") instanceof List<?> parts) {
       parts.forEach(part -> add(description, (Map<?, ?>) part));
     }
-    schema.forEach(
-        (key, value) -> {
-          switch (String.valueOf(key)) {
-            case "$ref", "allOf", "description", "example", "title" -> {}
-            case "properties" ->
-                ((Map<?, ?>) value)
-                    .forEach((name, of) -> properties.put(String.valueOf(name), (Map<?, ?>) of));
-            case "required" -> ((List<?>) value).forEach(name -> required.add((String) name));
-            default -> keywords.put(String.valueOf(key), value);
-          }
-        });
+    schema.forEach((key, value) -> {
+      switch (String.valueOf(key)) {
+        case "$ref", "allOf", "description", "example", "title" -> {}
+        case "properties" ->
+            ((Map<?, ?>) value)
+                .forEach((name, of) -> properties.put(String.valueOf(name), (Map<?, ?>) of));
+        case "required" -> ((List<?>) value).forEach(name -> required.add((String) name));
+        default -> keywords.put(String.valueOf(key), value);
+      }
+    });
   }
 
   Object get(String keyword) {

@@ -126,11 +126,10 @@ class ImagesApiTest {
     assertFalse(Files.readString(journal).contains("private"));
     List<String> headers =
         JournalReader.read(journal).lines().stream()
-            .flatMap(
-                line ->
-                    line instanceof SessionLine.Call call
-                        ? call.request().header("x-registry-auth").stream()
-                        : Stream.empty())
+            .flatMap(line ->
+                line instanceof SessionLine.Call call
+                    ? call.request().header("x-registry-auth").stream()
+                    : Stream.empty())
             .map(
                 header -> new String(Base64.getUrlDecoder().decode(header), StandardCharsets.UTF_8))
             .toList();
@@ -166,11 +165,8 @@ class ImagesApiTest {
       swarm.type("m1", "pull alpine");
       var saved =
           Tar.read(send(swarm, "GET", "/images/alpine/get", new byte[0]), ArchiveBudget.IMAGES);
-      saved.replaceAll(
-          (path, content) ->
-              FileContent.isText(content)
-                  ? content
-                  : Tar.write(new TreeMap<>(Map.of("/other", ""))));
+      saved.replaceAll((path, content) ->
+          FileContent.isText(content) ? content : Tar.write(new TreeMap<>(Map.of("/other", ""))));
       assertContains(
           "invalid diffID for layer 0", send(swarm, "POST", "/images/load", archive(saved)));
       assertContains(

@@ -45,10 +45,9 @@ class LiveFaultsTest {
       var failed =
           swarm
               .world()
-              .enter(
-                  stage -> {
-                    throw new StackOverflowError();
-                  });
+              .enter(stage -> {
+                throw new StackOverflowError();
+              });
 
       assertTrue(failed.handle((result, error) -> error).join() instanceof StackOverflowError);
       assertNull(swarm.world().failure());
@@ -63,11 +62,10 @@ class LiveFaultsTest {
       var looked = new CompletableFuture<Void>();
       swarm
           .world()
-          .watch(
-              stage -> {
-                looked.complete(null);
-                throw fault;
-              });
+          .watch(stage -> {
+            looked.complete(null);
+            throw fault;
+          });
       looked.join();
 
       var failure =

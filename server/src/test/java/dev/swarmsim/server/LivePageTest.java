@@ -184,9 +184,8 @@ class LivePageTest {
         Json.parse(
             swarm
                 .world()
-                .enter(
-                    stage ->
-                        LiveState.json(swarm.world(), stage, "", "./swarmsim", LiveState.Links.ALL))
+                .enter(stage ->
+                    LiveState.json(swarm.world(), stage, "", "./swarmsim", LiveState.Links.ALL))
                 .join());
   }
 

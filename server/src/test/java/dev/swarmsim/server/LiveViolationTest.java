@@ -57,11 +57,10 @@ class LiveViolationTest {
 
   private static void create(LiveWorld world, String service) {
     var typed =
-        world.enterAsync(
-            stage ->
-                stage
-                    .commands()
-                    .type("docker", "m1", "service create -d --name " + service + " nginx", NEVER));
+        world.enterAsync(stage ->
+            stage
+                .commands()
+                .type("docker", "m1", "service create -d --name " + service + " nginx", NEVER));
     world.skip(TimeUnit.SECONDS.toNanos(10)).join();
     Printed printed = typed.join();
     assertEquals(0, printed.exitCode(), printed.stderr());

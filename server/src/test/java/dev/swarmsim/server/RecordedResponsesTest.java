@@ -95,11 +95,10 @@ class RecordedResponsesTest {
         endpoint,
         get(node, "/containers/json", 0, "NetworkSettings", "Networks", "back", "EndpointID"));
     ((List<?>) get(node, "/networks"))
-        .forEach(
-            network -> {
-              Object containers = ((Map<?, ?>) network).get("Containers");
-              assertTrue(containers == null || containers.equals(Map.of()), network.toString());
-            });
+        .forEach(network -> {
+          Object containers = ((Map<?, ?>) network).get("Containers");
+          assertTrue(containers == null || containers.equals(Map.of()), network.toString());
+        });
   }
 
   @Test

@@ -101,14 +101,13 @@ final class RecordedShapes {
       return;
     }
     map.forEach((key, inner) -> check(shape, where + "." + key, inner, problems));
-    below.forEach(
-        (path, seen) -> {
-          String key = path.substring(where.length() + 1);
-          boolean own = key.indexOf('.') < 0 && key.indexOf('[') < 0;
-          if (own && seen.always() && !map.containsKey(key)) {
-            problems.add(path + " was always there");
-          }
-        });
+    below.forEach((path, seen) -> {
+      String key = path.substring(where.length() + 1);
+      boolean own = key.indexOf('.') < 0 && key.indexOf('[') < 0;
+      if (own && seen.always() && !map.containsKey(key)) {
+        problems.add(path + " was always there");
+      }
+    });
   }
 
   private static String type(Object value) {

@@ -66,18 +66,17 @@ final class SchemaCheck {
       expect(map.containsKey(name), where + "." + name, "is missing");
     }
     Object others = flat.get("additionalProperties");
-    map.forEach(
-        (key, inner) -> {
-          Map<?, ?> schema = flat.properties().get(String.valueOf(key));
-          if (schema != null) {
-            check(where + "." + key, schema, inner);
-          } else if (others instanceof Map<?, ?> other) {
-            check(where + ".{}", other, inner);
-          } else {
-            boolean free = flat.properties().isEmpty() || Boolean.TRUE.equals(others);
-            expect(free, where + "." + key, "is not described");
-          }
-        });
+    map.forEach((key, inner) -> {
+      Map<?, ?> schema = flat.properties().get(String.valueOf(key));
+      if (schema != null) {
+        check(where + "." + key, schema, inner);
+      } else if (others instanceof Map<?, ?> other) {
+        check(where + ".{}", other, inner);
+      } else {
+        boolean free = flat.properties().isEmpty() || Boolean.TRUE.equals(others);
+        expect(free, where + "." + key, "is not described");
+      }
+    });
   }
 
   private void array(String where, FlatSchema flat, Object value) {

@@ -172,11 +172,10 @@ final class ServedSwarm implements AutoCloseable {
   /** Ends the recording cleanly. */
   void endRecording() {
     world
-        .enter(
-            stage -> {
-              journal.orElseThrow().end(stage);
-              return null;
-            })
+        .enter(stage -> {
+          journal.orElseThrow().end(stage);
+          return null;
+        })
         .join();
   }
 

@@ -87,18 +87,17 @@ final class ServerLoad {
     long end = begin + TimeUnit.SECONDS.toNanos(seconds);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < clients; i++) {
-        threads.execute(
-            () -> {
-              try (SocketChannel connection = SocketChannel.open(swarm.address("m1"))) {
-                ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
-                for (long sent = System.nanoTime(); sent < end; sent = System.nanoTime()) {
-                  bytes.set(get(connection, path, buffer));
-                  nanos.add(System.nanoTime() - sent);
-                }
-              } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-              }
-            });
+        threads.execute(() -> {
+          try (SocketChannel connection = SocketChannel.open(swarm.address("m1"))) {
+            ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+            for (long sent = System.nanoTime(); sent < end; sent = System.nanoTime()) {
+              bytes.set(get(connection, path, buffer));
+              nanos.add(System.nanoTime() - sent);
+            }
+          } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+          }
+        });
       }
     }
     double elapsedSeconds = (System.nanoTime() - begin) / (MILLI * 1_000);

@@ -249,11 +249,10 @@ class SessionTest {
           };
       // The end itself is one of several requests that wait.
       world
-          .enter(
-              stage -> {
-                askElsewhere(world, ending, end);
-                return null;
-              })
+          .enter(stage -> {
+            askElsewhere(world, ending, end);
+            return null;
+          })
           .join();
       long ended = end.get().join();
 
@@ -369,14 +368,13 @@ class SessionTest {
     SessionFile file = JournalReader.read(directory.resolve("some.jsonl"));
     int[] made = {0};
     RunSettings otherwise =
-        RunSettings.DEFAULT.withMembers(
-            (id, config, durable, random, nowNanos) -> {
-              made[0]++;
-              if (made[0] == 1) {
-                random.nextLong();
-              }
-              return new RaftNode(id, config, durable, random, nowNanos);
-            });
+        RunSettings.DEFAULT.withMembers((id, config, durable, random, nowNanos) -> {
+          made[0]++;
+          if (made[0] == 1) {
+            random.nextLong();
+          }
+          return new RaftNode(id, config, durable, random, nowNanos);
+        });
 
     SessionReplayResult replayed = replay(file, otherwise);
 

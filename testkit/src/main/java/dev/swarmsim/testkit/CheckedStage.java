@@ -16,11 +16,10 @@ record CheckedStage(SimStage stage, StageDriver driver, TestRecording recording)
 
   void runTo(long timeNanos) {
     var unused =
-        checked(
-            () -> {
-              stage.runTo(timeNanos);
-              return true;
-            });
+        checked(() -> {
+          stage.runTo(timeNanos);
+          return true;
+        });
   }
 
   void runUntil(long toNanos, BooleanSupplier done) {

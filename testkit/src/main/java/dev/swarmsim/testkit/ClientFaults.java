@@ -92,10 +92,9 @@ public final class ClientFaults {
   private ClientFaults inject(ClientFault fault, String requests) {
     network
         .inject(fault, requests)
-        .ifPresent(
-            problem -> {
-              throw new AssertionError(problem);
-            });
+        .ifPresent(problem -> {
+          throw new AssertionError(problem);
+        });
     return this;
   }
 }

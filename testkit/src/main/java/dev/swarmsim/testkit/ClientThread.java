@@ -20,18 +20,17 @@ final class ClientThread implements Program.Running {
         Thread.ofPlatform()
             .daemon()
             .name("swarmsim-client")
-            .start(
-                () -> {
-                  try {
-                    client.run(cluster);
-                    exitCode = OptionalInt.of(0);
-                  } catch (Exception | Error failure) {
-                    if (!killed) {
-                      output.accept(failure + "\n");
-                    }
-                    exitCode = OptionalInt.of(1);
-                  }
-                });
+            .start(() -> {
+              try {
+                client.run(cluster);
+                exitCode = OptionalInt.of(0);
+              } catch (Exception | Error failure) {
+                if (!killed) {
+                  output.accept(failure + "\n");
+                }
+                exitCode = OptionalInt.of(1);
+              }
+            });
   }
 
   @Override

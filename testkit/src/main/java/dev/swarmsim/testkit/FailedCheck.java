@@ -47,10 +47,9 @@ sealed interface FailedCheck {
     public boolean matches(CheckResult broken, ScenarioSpec scenario) {
       return broken.detail().contains(error)
           && scenario.steps().stream()
-              .anyMatch(
-                  step ->
-                      step.line() == broken.line()
-                          && step.action().toString().equals(action.toString()));
+              .anyMatch(step ->
+                  step.line() == broken.line()
+                      && step.action().toString().equals(action.toString()));
     }
   }
 

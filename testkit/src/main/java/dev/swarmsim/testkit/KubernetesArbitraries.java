@@ -51,11 +51,9 @@ public final class KubernetesArbitraries {
     return Combinators.combine(
             Arbitraries.integers().between(1, maxControlPlanes),
             Arbitraries.integers().between(1, maxWorkers))
-        .as(
-            (controlPlanes, workers) ->
-                ClusterLayout.of(
-                        NodeGroup.of(controlPlanes), NodeGroup.of(workers), NodeGroup.of(0))
-                    .runBy(OrchestratorProfile.KUBERNETES));
+        .as((controlPlanes, workers) ->
+            ClusterLayout.of(NodeGroup.of(controlPlanes), NodeGroup.of(workers), NodeGroup.of(0))
+                .runBy(OrchestratorProfile.KUBERNETES));
   }
 
   /**
@@ -109,27 +107,24 @@ public final class KubernetesArbitraries {
 
   /** Generates a kill or a pause of one process that every machine of the target has. */
   public static Arbitrary<Action> processFaults(Arbitrary<? extends Target> targets) {
-    return targets.flatMap(
-        target ->
-            Combinators.combine(
-                    Arbitraries.of(
-                        isControlPlane(target)
-                            ? List.of(KubeProgram.values())
-                            : List.of(KubeProgram.KUBELET, KubeProgram.ENGINE)),
-                    Arbitraries.of(true, false))
-                .<Action>as(
-                    (program, kills) ->
-                        kills
-                            ? new NodeFault.KillProcess(target, program)
-                            : new NodeFault.PauseProcess(target, program)));
+    return targets.flatMap(target ->
+        Combinators.combine(
+                Arbitraries.of(
+                    isControlPlane(target)
+                        ? List.of(KubeProgram.values())
+                        : List.of(KubeProgram.KUBELET, KubeProgram.ENGINE)),
+                Arbitraries.of(true, false))
+            .<Action>as((program, kills) ->
+                kills
+                    ? new NodeFault.KillProcess(target, program)
+                    : new NodeFault.PauseProcess(target, program)));
   }
 
   /** Generates a firewall for one port of Kubernetes that every machine of the target uses. */
   public static Arbitrary<Action> firewalls(Arbitrary<? extends Target> targets) {
-    return targets.flatMap(
-        target ->
-            Arbitraries.of(isControlPlane(target) ? CONTROL_PLANE_PORTS : WORKER_PORTS)
-                .<Action>map(port -> new SiteFault.Firewall(target, port, Optional.empty())));
+    return targets.flatMap(target ->
+        Arbitraries.of(isControlPlane(target) ? CONTROL_PLANE_PORTS : WORKER_PORTS)
+            .<Action>map(port -> new SiteFault.Firewall(target, port, Optional.empty())));
   }
 
   static boolean isControlPlane(Target target) {

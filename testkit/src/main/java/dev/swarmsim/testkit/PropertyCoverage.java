@@ -96,10 +96,9 @@ final class PropertyCoverage {
    * exclude each other, and situations do not, so these are in its label.
    */
   void publish() {
-    triesByWarning.forEach(
-        (text, count) ->
-            System.err.printf(
-                "warning: %s, %s %s: %s%n", name, count, count == 1 ? "try" : "tries", text));
+    triesByWarning.forEach((text, count) ->
+        System.err.printf(
+            "warning: %s, %s %s: %s%n", name, count, count == 1 ? "try" : "tries", text));
     String label =
         Stream.concat(SHOWN.stream(), percentBySituation.keySet().stream())
             .distinct()
@@ -126,29 +125,27 @@ final class PropertyCoverage {
       // jqwik would report a property of one try as skipped, and the build would pass.
       problems.add("the tries are exhausted, and no fault had an effect");
     }
-    requests.forEach(
-        (text, request) -> {
-          if (!request.hadEffect && request.failures >= MAX_FAILURES) {
-            problems.add(
-                "%s failed in every try, also while the cluster was writable%s\n  If you expect that, write it as a step with may-fail: true"
-                    .formatted(text, request.reason));
-          } else if (!request.hadEffect) {
-            System.err.printf(
-                "warning: %s: %s %s in any try%s%n",
-                name,
-                text,
-                request.isCommand ? "was not acknowledged" : "had no effect",
-                request.reason);
-          }
-        });
-    percentBySituation.forEach(
-        (situation, percent) -> {
-          if (passed && count(situation) * 100L < (long) percent * checkedTries) {
-            problems.add(
-                "\"%s\" was reached in %s of %s tries, but %s %% are required; choose kinds, targets or lengths that lead to it"
-                    .formatted(situation, count(situation), checkedTries, percent));
-          }
-        });
+    requests.forEach((text, request) -> {
+      if (!request.hadEffect && request.failures >= MAX_FAILURES) {
+        problems.add(
+            "%s failed in every try, also while the cluster was writable%s\n  If you expect that, write it as a step with may-fail: true"
+                .formatted(text, request.reason));
+      } else if (!request.hadEffect) {
+        System.err.printf(
+            "warning: %s: %s %s in any try%s%n",
+            name,
+            text,
+            request.isCommand ? "was not acknowledged" : "had no effect",
+            request.reason);
+      }
+    });
+    percentBySituation.forEach((situation, percent) -> {
+      if (passed && count(situation) * 100L < (long) percent * checkedTries) {
+        problems.add(
+            "\"%s\" was reached in %s of %s tries, but %s %% are required; choose kinds, targets or lengths that lead to it"
+                .formatted(situation, count(situation), checkedTries, percent));
+      }
+    });
     return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", problems));
   }
 }

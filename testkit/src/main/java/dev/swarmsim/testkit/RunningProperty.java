@@ -114,10 +114,9 @@ final class RunningProperty {
   /** Returns the property's line in a stack trace, by which jqwik tells failures apart. */
   private Optional<StackTraceElement> line(Throwable error) {
     return Stream.of(error.getStackTrace())
-        .filter(
-            frame ->
-                frame.getClassName().equals(method.getDeclaringClass().getName())
-                    && frame.getMethodName().equals(method.getName()))
+        .filter(frame ->
+            frame.getClassName().equals(method.getDeclaringClass().getName())
+                && frame.getMethodName().equals(method.getName()))
         .findFirst();
   }
 

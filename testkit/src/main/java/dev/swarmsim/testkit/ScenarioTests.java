@@ -67,11 +67,10 @@ public final class ScenarioTests {
         Stream.concat(
             Stream.of(dynamicTest("its own seed", () -> assertHolds(readSpec(file), options))),
             LongStream.of(seeds)
-                .mapToObj(
-                    seed ->
-                        dynamicTest(
-                            "seed " + seed,
-                            () -> assertHolds(readSpec(file), options.withSeed(seed))))));
+                .mapToObj(seed ->
+                    dynamicTest(
+                        "seed " + seed,
+                        () -> assertHolds(readSpec(file), options.withSeed(seed))))));
   }
 
   /**

@@ -81,11 +81,10 @@ final class ScheduledStep {
     }
     return skipReason()
         .map(reason -> resultOf(Outcome.REFUSED, new CommandClient.Result(1, "", reason)))
-        .orElseGet(
-            () ->
-                resultOf(
-                    Outcome.UNKNOWN,
-                    new CommandClient.Result(StageCommands.TIMED_OUT, "", "still running")));
+        .orElseGet(() ->
+            resultOf(
+                Outcome.UNKNOWN,
+                new CommandClient.Result(StageCommands.TIMED_OUT, "", "still running")));
   }
 
   private CommandResult resultOf(Outcome outcome, CommandClient.Result printed) {
@@ -109,16 +108,15 @@ final class ScheduledStep {
       boolean writable = stage.facts().writable();
       CompletableFuture<Result> running = client.run(machine, line);
       boolean immediate = running.isDone();
-      return running.thenApply(
-          printed -> {
-            Outcome outcome = CommandOutcomes.of(line, printed, immediate);
-            result = Optional.of(resultOf(outcome, printed));
-            foundWritable = writable;
-            if (step.mayFail()) {
-              situations.report(outcome.mark());
-            }
-            return printed;
-          });
+      return running.thenApply(printed -> {
+        Outcome outcome = CommandOutcomes.of(line, printed, immediate);
+        result = Optional.of(resultOf(outcome, printed));
+        foundWritable = writable;
+        if (step.mayFail()) {
+          situations.report(outcome.mark());
+        }
+        return printed;
+      });
     }
   }
 }

@@ -336,11 +336,10 @@ public final class ServedCluster implements AutoCloseable {
     ClaimWatch watch =
         onStage(stage -> start(stage, driver.settling(stage, within, stays, condition)));
     skipUntilDecided(that, watch, StageDriver.AFTER_DEADLINE);
-    return onStage(
-        stage -> {
-          driver.requireNames(stage, that);
-          return this;
-        });
+    return onStage(stage -> {
+      driver.requireNames(stage, that);
+      return this;
+    });
   }
 
   private ClaimWatch start(SimStage stage, Claim claim) {
@@ -375,23 +374,19 @@ public final class ServedCluster implements AutoCloseable {
   /** Like {@link #await(Duration, String)}, for any test. */
   public ServedCluster await(Duration within, BooleanSupplier condition) {
     if (!poll(within, condition)) {
-      throw onStage(
-          stage ->
-              driver.failure(
-                  stage,
-                  "condition not met within "
-                      + Durations.format(within.toNanos())
-                      + " of real time"));
+      throw onStage(stage ->
+          driver.failure(
+              stage,
+              "condition not met within " + Durations.format(within.toNanos()) + " of real time"));
     }
     return this;
   }
 
   private ServedCluster requireHeld(Condition that, ClaimWatch watch, String when) {
-    return onStage(
-        stage -> {
-          driver.requireHeld(stage, that, watch, when);
-          return this;
-        });
+    return onStage(stage -> {
+      driver.requireHeld(stage, that, watch, when);
+      return this;
+    });
   }
 
   private static boolean poll(Duration within, BooleanSupplier condition) {

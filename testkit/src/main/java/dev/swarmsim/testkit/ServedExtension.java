@@ -59,13 +59,12 @@ final class ServedExtension implements ParameterResolver, AfterEachCallback {
       context
           .getExecutionException()
           .filter(failure -> !(failure instanceof TestAbortedException))
-          .ifPresent(
-              failure -> {
-                // Build tools shorten stack traces, so the hint is printed too.
-                String hint = opened.cluster().replayHint();
-                System.err.println(context.getDisplayName() + " has failed; " + hint);
-                failure.addSuppressed(new JournalHint(hint));
-              });
+          .ifPresent(failure -> {
+            // Build tools shorten stack traces, so the hint is printed too.
+            String hint = opened.cluster().replayHint();
+            System.err.println(context.getDisplayName() + " has failed; " + hint);
+            failure.addSuppressed(new JournalHint(hint));
+          });
       opened.cluster().close();
     }
   }

@@ -94,11 +94,10 @@ record ShrinkableTimeline(
     boolean unusual =
         faults.stream()
             .map(TimelineEntry::action)
-            .anyMatch(
-                fault ->
-                    fault instanceof LinkFault
-                        && !(fault instanceof LinkFault.Partition
-                            || fault instanceof LinkFault.Isolate));
+            .anyMatch(fault ->
+                fault instanceof LinkFault
+                    && !(fault instanceof LinkFault.Partition
+                        || fault instanceof LinkFault.Isolate));
     if (faults.size() < 2 && !unusual) {
       return Stream.empty();
     }

@@ -100,14 +100,13 @@ final class Situations {
   /** Runs an action once, when a moment comes. */
   void await(TimelineEntry.Moment moment, Runnable action) {
     var left = new AtomicInteger(moment.nth());
-    listeners.add(
-        situation -> {
-          boolean due = situation.equals(moment.situation()) && left.decrementAndGet() == 0;
-          if (due) {
-            action.run();
-          }
-          return due;
-        });
+    listeners.add(situation -> {
+      boolean due = situation.equals(moment.situation()) && left.decrementAndGet() == 0;
+      if (due) {
+        action.run();
+      }
+      return due;
+    });
     watch(moment.situation());
   }
 

@@ -80,11 +80,10 @@ final class SteppedCluster {
     var cluster = new SteppedCluster(scenario.but().network(network).build(), options);
     cluster.stage.afterEachEvent(cluster::throwFailedStep);
     PropertyTry.current()
-        .ifPresent(
-            current -> {
-              cluster.situations.watch(Situations.QUORUM_LOST);
-              current.add(cluster);
-            });
+        .ifPresent(current -> {
+          cluster.situations.watch(Situations.QUORUM_LOST);
+          current.add(cluster);
+        });
     return cluster;
   }
 
@@ -107,11 +106,10 @@ final class SteppedCluster {
     }
     situations.watch(situation);
     PropertyTry.current()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "requireCoverage counts the tries of a jqwik property; in another test, use"
-                        + " eventually"))
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "requireCoverage counts the tries of a jqwik property; in another test, use"
+                    + " eventually"))
         .require(situation, percent);
   }
 

@@ -31,9 +31,8 @@ public final class SwarmArbitraries {
     return Combinators.combine(
             Arbitraries.integers().between(1, maxManagers),
             Arbitraries.integers().between(0, maxWorkers))
-        .as(
-            (managers, workers) ->
-                new ClusterPlan(NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(0)));
+        .as((managers, workers) ->
+            new ClusterPlan(NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(0)));
   }
 
   /**
@@ -135,9 +134,8 @@ public final class SwarmArbitraries {
             .as("service create --detach --name %s --replicas %s nginx"::formatted),
         Combinators.combine(names, replicas).as("service scale --detach %s=%s"::formatted),
         Combinators.combine(names, replicas)
-            .as(
-                (name, number) ->
-                    "service update --detach --env-add N=%s %s".formatted(number, name)),
+            .as((name, number) ->
+                "service update --detach --env-add N=%s %s".formatted(number, name)),
         names.map("service rm %s"::formatted));
   }
 

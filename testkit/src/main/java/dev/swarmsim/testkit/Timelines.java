@@ -80,11 +80,10 @@ public final class Timelines implements Arbitrary<FaultTimeline> {
       throw new IllegalArgumentException(
           "lengths needs 1 ms <= min <= max <= 30 days, but got %s and %s".formatted(min, max));
     }
-    return with(
-        copy -> {
-          copy.minNanos = min.toNanos();
-          copy.maxNanos = max.toNanos();
-        });
+    return with(copy -> {
+      copy.minNanos = min.toNanos();
+      copy.maxNanos = max.toNanos();
+    });
   }
 
   /** Sets the most faults of a timeline, from 1 to 1,000; the default is 8. */

@@ -68,11 +68,10 @@ class ClientSweepTest {
     var calls = new AtomicInteger();
     ClientSweep.of(SWARM.formatted(""))
         .script()
-        .assertHolds(
-            cluster -> {
-              calls.incrementAndGet();
-              createConfig(cluster, "a");
-            });
+        .assertHolds(cluster -> {
+          calls.incrementAndGet();
+          createConfig(cluster, "a");
+        });
     assertTrue(
         calls.get() >= 3 + 5 * 2, "three clean runs, and five faults that each need a second call");
   }
@@ -144,12 +143,11 @@ class ClientSweepTest {
                 () ->
                     ClientSweep.of(SWARM.formatted(""))
                         .timeout(Duration.ofSeconds(8))
-                        .assertHolds(
-                            cluster -> {
-                              for (int i = 0; ; i++) {
-                                createConfig(cluster, "a" + i);
-                              }
-                            }))
+                        .assertHolds(cluster -> {
+                          for (int i = 0; ; i++) {
+                            createConfig(cluster, "a" + i);
+                          }
+                        }))
             .getMessage();
     assertTrue(report.contains("never comes to rest"), report);
   }

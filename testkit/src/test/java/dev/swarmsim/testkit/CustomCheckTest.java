@@ -78,13 +78,12 @@ class CustomCheckTest {
   @Test
   void bugInACheckFailsThatCheckWithItsLocation() throws ScenarioException {
     var options =
-        RunOptions.DEFAULT.checkedBy(
-            () ->
-                new OnCommit(
-                    "buggy",
-                    commit -> {
-                      throw new IllegalStateException("bug");
-                    }));
+        RunOptions.DEFAULT.checkedBy(() ->
+            new OnCommit(
+                "buggy",
+                commit -> {
+                  throw new IllegalStateException("bug");
+                }));
 
     String text = run(options).failure().orElseThrow().text();
 

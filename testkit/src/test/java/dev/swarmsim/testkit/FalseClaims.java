@@ -167,11 +167,10 @@ class FalseClaims extends Claims {
                 && stage
                     .view()
                     .member(node.name())
-                    .filter(
-                        member ->
-                            member.configuration().voters().size()
-                                    + member.configuration().learners().size()
-                                == 4)
+                    .filter(member ->
+                        member.configuration().voters().size()
+                                + member.configuration().learners().size()
+                            == 4)
                     .isPresent());
   }
 

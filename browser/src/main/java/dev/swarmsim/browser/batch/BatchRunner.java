@@ -95,16 +95,15 @@ public final class BatchRunner {
         ScenarioRun.run(parse(words.get(1)), traced ? settings.withTrace(lines::add) : settings);
     result
         .checks()
-        .forEach(
-            check ->
-                lines.add(
-                    check.name()
-                        + " "
-                        + check.outcome()
-                        + " "
-                        + check.timeNanos().orElse(-1L)
-                        + " "
-                        + check.detail()));
+        .forEach(check ->
+            lines.add(
+                check.name()
+                    + " "
+                    + check.outcome()
+                    + " "
+                    + check.timeNanos().orElse(-1L)
+                    + " "
+                    + check.detail()));
     lines.addAll(result.findings());
     lines.add(
         "held=" + result.held() + " trace=" + result.traceHash() + " events=" + result.events());

@@ -55,10 +55,9 @@ public final class AccessorGenerator implements ClassRewrite {
         types.add(Patcher.read(name));
       }
     }
-    types.removeIf(
-        type ->
-            !type.superName.startsWith(MESSAGE)
-                && !type.interfaces.contains("com/google/protobuf/ProtocolMessageEnum"));
+    types.removeIf(type ->
+        !type.superName.startsWith(MESSAGE)
+            && !type.interfaces.contains("com/google/protobuf/ProtocolMessageEnum"));
     patcher.put(switches(types));
     replaceLookUp(patcher.edit(MESSAGE));
   }

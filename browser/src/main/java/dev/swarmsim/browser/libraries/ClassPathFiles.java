@@ -20,9 +20,8 @@ final class ClassPathFiles {
     for (Path entry : BrowserBuild.classPath()) {
       if (Files.isDirectory(entry)) {
         try (Stream<Path> files = Files.walk(entry)) {
-          files.forEach(
-              file ->
-                  names.add(entry.relativize(file).toString().replace(File.separatorChar, '/')));
+          files.forEach(file ->
+              names.add(entry.relativize(file).toString().replace(File.separatorChar, '/')));
         }
       } else {
         try (var jar = new ZipFile(entry.toFile())) {

@@ -36,10 +36,9 @@ public final class ReflectedMembers implements ReflectionPolicy {
   private static List<IntrospectMember> annotated(IntrospectClass<?> type) {
     var members = new ArrayList<IntrospectMember>(type.declaredFields());
     members.addAll(type.declaredMethods());
-    members.removeIf(
-        member ->
-            member.allAnnotations().stream()
-                .noneMatch(annotation -> annotation.type().name().startsWith("picocli.")));
+    members.removeIf(member ->
+        member.allAnnotations().stream()
+            .noneMatch(annotation -> annotation.type().name().startsWith("picocli.")));
     return members;
   }
 

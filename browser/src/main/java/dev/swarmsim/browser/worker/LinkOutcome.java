@@ -54,11 +54,10 @@ final class LinkOutcome implements ClusterObserver {
     stage
         .view()
         .placement()
-        .forEach(
-            (workload, machines) -> {
-              replicas.put(workload, List.of(machines.size(), facts.ready(workload)));
-              places.put(workload, machines.stream().sorted().toList());
-            });
+        .forEach((workload, machines) -> {
+          replicas.put(workload, List.of(machines.size(), facts.ready(workload)));
+          places.put(workload, machines.stream().sorted().toList());
+        });
     String quorum = facts.managersReachable() + " " + facts.managers() + " " + facts.writable();
     return Stream.of(
             quorum, facts.leader().orElse(""), nodes, replicas, places, exitCodes, failedChecks)

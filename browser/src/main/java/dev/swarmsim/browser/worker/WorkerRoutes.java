@@ -79,13 +79,12 @@ final class WorkerRoutes implements HttpHandler {
     review.requireRunnable(request.parameter("file").orElse("scenario"), request.body());
     return shared
         .handle(request)
-        .thenApply(
-            response -> {
-              if (response.status() == 200) {
-                keepSource(request.body());
-              }
-              return response;
-            });
+        .thenApply(response -> {
+          if (response.status() == 200) {
+            keepSource(request.body());
+          }
+          return response;
+        });
   }
 
   private void keepSource(String text) {
@@ -104,13 +103,12 @@ final class WorkerRoutes implements HttpHandler {
       Exercise given = play.exercise();
       return world
           .live()
-          .enter(
-              stage ->
-                  SharedRun.ofExercise(
-                      stage,
-                      request.flag("unsolved")
-                          ? given.unsolved()
-                          : given.answeredBy(play.answer(by, hints))));
+          .enter(stage ->
+              SharedRun.ofExercise(
+                  stage,
+                  request.flag("unsolved")
+                      ? given.unsolved()
+                      : given.answeredBy(play.answer(by, hints))));
     }
     long atNanos = SimulationControlApi.duration(request.parameter("at").orElse(""));
     if (!world.hasInput() && sources.containsKey(world.header())) {

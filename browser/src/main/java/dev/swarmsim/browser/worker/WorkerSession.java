@@ -63,9 +63,8 @@ public final class WorkerSession {
         CompletableFuture.completedFuture(json)
             .thenCompose(text -> routes.handle(parse(text)))
             .exceptionally(SimulationControlApi::errorResponse)
-            .thenAccept(
-                response ->
-                    responded.accept(response.status(), ((HttpResponse.Complete) response).body()));
+            .thenAccept(response ->
+                responded.accept(response.status(), ((HttpResponse.Complete) response).body()));
   }
 
   /** Does the work that is due, and returns the real nanoseconds until there is more. */

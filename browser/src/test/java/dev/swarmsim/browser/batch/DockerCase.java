@@ -85,11 +85,8 @@ final class DockerCase {
     if (input instanceof String text) {
       words.addAll(List.of("<<<", text));
     }
-    words.replaceAll(
-        word ->
-            PLACEHOLDER
-                .matcher(word)
-                .replaceAll(found -> id(machine, found.group(1), found.group(2))));
+    words.replaceAll(word ->
+        PLACEHOLDER.matcher(word).replaceAll(found -> id(machine, found.group(1), found.group(2))));
     CommandClient.Result result = both.type("docker", machine, words, Map.of());
     UNLOCK_KEY.matcher(result.stdout()).results().forEach(found -> unlockKey = found.group());
     return result.exitCode();

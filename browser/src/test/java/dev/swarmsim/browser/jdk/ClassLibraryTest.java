@@ -78,9 +78,8 @@ class ClassLibraryTest {
     var actual = byTopic(run("node", "--input-type=module", "-e", SCRIPT, "" + seed));
 
     return expected.keySet().stream()
-        .map(
-            topic ->
-                dynamicTest(topic, () -> assertSameLines(expected.get(topic), actual.get(topic))));
+        .map(topic ->
+            dynamicTest(topic, () -> assertSameLines(expected.get(topic), actual.get(topic))));
   }
 
   @Test

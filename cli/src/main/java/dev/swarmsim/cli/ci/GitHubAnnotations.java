@@ -32,10 +32,9 @@ public final class GitHubAnnotations {
     String place =
         alert
             .place()
-            .map(
-                at ->
-                    "file=%s,line=%s,"
-                        .formatted(property(checkout.path(at.file())), Math.max(at.line(), 1)))
+            .map(at ->
+                "file=%s,line=%s,"
+                    .formatted(property(checkout.path(at.file())), Math.max(at.line(), 1)))
             .orElse("");
     return "::%s %stitle=%s::%s"
         .formatted(level, place, property(alert.title()), data(alert.message()));

@@ -34,11 +34,10 @@ public final class WorldSimulator implements Simulator {
       }
     }
     return places.keySet().stream()
-        .map(
-            check ->
-                new ScenarioCatalogue.Entry(
-                    check.name(),
-                    "%s [%s]".formatted(check.description(), String.join(", ", places.get(check)))))
+        .map(check ->
+            new ScenarioCatalogue.Entry(
+                check.name(),
+                "%s [%s]".formatted(check.description(), String.join(", ", places.get(check)))))
         .toList();
   }
 

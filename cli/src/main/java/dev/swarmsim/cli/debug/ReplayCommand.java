@@ -94,10 +94,8 @@ public final class ReplayCommand extends CliCommand {
       same(result, events);
       recorded
           .damagedTrace()
-          .ifPresent(
-              damage ->
-                  printError(
-                      "warning: " + damage + "; the replay still matches the recorded hash"));
+          .ifPresent(damage ->
+              printError("warning: " + damage + "; the replay still matches the recorded hash"));
       return ExitCode.SUCCESS;
     }
     differs(result, events, expectedHash, recorded);
@@ -133,13 +131,12 @@ public final class ReplayCommand extends CliCommand {
   private String expectedHash(RecordedRun recorded) {
     String expectedHash =
         hash.or(() -> recorded.header().map(header -> header.hash()))
-            .orElseThrow(
-                () ->
-                    new UserErrorException(
-                        ExitCode.USAGE,
-                        ("\"%s\" is not a lock file and has no trace hash; add --hash, or record"
-                                + " the run first with: swarmsim run FILE --record DIR")
-                            .formatted(named)));
+            .orElseThrow(() ->
+                new UserErrorException(
+                    ExitCode.USAGE,
+                    ("\"%s\" is not a lock file and has no trace hash; add --hash, or record"
+                            + " the run first with: swarmsim run FILE --record DIR")
+                        .formatted(named)));
     if (!expectedHash.toLowerCase(Locale.ROOT).matches("[0-9a-f]{16}")) {
       throw new UserErrorException(
           ExitCode.USAGE,

@@ -90,14 +90,13 @@ final class SessionReplayReport {
     }
     replayed
         .violations()
-        .forEach(
-            breach ->
-                add(
-                    "check broken at %s: %s: %s"
-                        .formatted(
-                            VirtualTimes.clock(breach.timeNanos() - replayed.beganNanos()),
-                            breach.check(),
-                            breach.text())));
+        .forEach(breach ->
+            add(
+                "check broken at %s: %s: %s"
+                    .formatted(
+                        VirtualTimes.clock(breach.timeNanos() - replayed.beganNanos()),
+                        breach.check(),
+                        breach.text())));
     addEnding(session.past(), replayed);
     return replayed.same() ? ExitCode.SUCCESS : ExitCode.REPLAY_DIFFERED;
   }

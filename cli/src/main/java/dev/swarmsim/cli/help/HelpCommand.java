@@ -73,16 +73,15 @@ public final class HelpCommand extends CliCommand {
   }
 
   private void printAll(CommandLine program) {
-    groups.forEach(
-        (heading, names) -> {
-          print(heading + ":");
-          for (String command : names) {
-            String[] summary =
-                program.getSubcommands().get(command).getCommandSpec().usageMessage().header();
-            print("  %-12s %s".formatted(command, String.join(" ", summary)));
-          }
-          print("");
-        });
+    groups.forEach((heading, names) -> {
+      print(heading + ":");
+      for (String command : names) {
+        String[] summary =
+            program.getSubcommands().get(command).getCommandSpec().usageMessage().header();
+        print("  %-12s %s".formatted(command, String.join(" ", summary)));
+      }
+      print("");
+    });
     printText(GENERAL);
   }
 }

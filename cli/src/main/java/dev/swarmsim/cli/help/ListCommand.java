@@ -88,10 +88,8 @@ public final class ListCommand extends CliCommand {
                   ScenarioCatalogue.actions().stream()
                       .map(action -> new Entry(action.name(), action.description())),
                   Stream.of(ClientFault.values())
-                      .map(
-                          fault ->
-                              new Entry(
-                                  fault.toString(), "for a client of serve: " + fault.effect())))
+                      .map(fault ->
+                          new Entry(fault.toString(), "for a client of serve: " + fault.effect())))
               .toList();
       case TARGETS -> ScenarioCatalogue.targets();
       case CHECKS -> simulator.checks();
@@ -104,12 +102,11 @@ public final class ListCommand extends CliCommand {
     return directory
         .or(() -> Optional.of(Path.of("scenarios")).filter(Files::isDirectory))
         .map(List::of)
-        .orElseGet(
-            () ->
-                BuiltInScenarios.names().stream()
-                    .map(Path::of)
-                    .filter(ScenarioLoader::isBuiltIn)
-                    .toList());
+        .orElseGet(() ->
+            BuiltInScenarios.names().stream()
+                .map(Path::of)
+                .filter(ScenarioLoader::isBuiltIn)
+                .toList());
   }
 
   private void print(List<Entry> entries, String indent) {

@@ -89,15 +89,10 @@ public record RecordedRun(
     return header
         .map(LockHeader::build)
         .filter(then -> then.isOtherThan(now) || !then.java().equals(now.java()))
-        .map(
-            then ->
-                "recorded by another %s: %s on java %s; this is %s on java %s"
-                    .formatted(
-                        then.isOtherThan(now) ? "version" : "JDK",
-                        then,
-                        then.java(),
-                        now,
-                        now.java()));
+        .map(then ->
+            "recorded by another %s: %s on java %s; this is %s on java %s"
+                .formatted(
+                    then.isOtherThan(now) ? "version" : "JDK", then, then.java(), now, now.java()));
   }
 
   /** Describes the damage in the recorded trace; empty if it is intact or absent. */

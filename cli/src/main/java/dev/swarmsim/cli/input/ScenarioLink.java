@@ -92,10 +92,9 @@ public record ScenarioLink(String scenario, Optional<String> by, Optional<String
       throw new IllegalArgumentException("it has both a name and a scenario");
     } else if (fields.containsKey("name")) {
       return BuiltInScenarios.text(fields.get("name"))
-          .orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      "it only names a scenario of its site; use the link that Share makes"));
+          .orElseThrow(() ->
+              new IllegalArgumentException(
+                  "it only names a scenario of its site; use the link that Share makes"));
     }
     return unpack(fields.getOrDefault("scenario", ""));
   }

@@ -94,10 +94,9 @@ public final class ScenarioLoader {
             .or(() -> BuiltInScenarios.text(stem).map(text -> stem))
             .map(meant -> "\n  did you mean: " + meant)
             .or(() -> SimilarNames.hint(path.toString(), BuiltInScenarios.names()))
-            .or(
-                () ->
-                    Suggestions.nearest(path.toString(), Course.names())
-                        .map(lesson -> "\n  did you mean the lesson: swarmsim demo " + lesson))
+            .or(() ->
+                Suggestions.nearest(path.toString(), Course.names())
+                    .map(lesson -> "\n  did you mean the lesson: swarmsim demo " + lesson))
             .orElse(path.toString().matches("[\\w-]+") ? "\n  see: swarmsim list scenarios" : "");
     return error("no such file or directory \"" + path + "\"" + hint);
   }

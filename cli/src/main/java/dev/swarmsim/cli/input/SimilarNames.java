@@ -19,14 +19,13 @@ final class SimilarNames {
     List<String> meant =
         Suggestions.nearest(name, known)
             .map(List::of)
-            .orElseGet(
-                () ->
-                    known.stream()
-                        .filter(other -> part.length() >= MIN_PART_LENGTH && other.contains(part))
-                        .distinct()
-                        .sorted(Comparator.comparingInt(String::length))
-                        .limit(MAX_NAMES)
-                        .toList());
+            .orElseGet(() ->
+                known.stream()
+                    .filter(other -> part.length() >= MIN_PART_LENGTH && other.contains(part))
+                    .distinct()
+                    .sorted(Comparator.comparingInt(String::length))
+                    .limit(MAX_NAMES)
+                    .toList());
     return meant.isEmpty()
         ? Optional.empty()
         : Optional.of("\n  did you mean: " + String.join(", ", meant));

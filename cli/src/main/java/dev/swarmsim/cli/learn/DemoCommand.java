@@ -66,15 +66,14 @@ public final class DemoCommand extends CliCommand {
     long usedSeed = seed.orElse(lesson.scenario().seed());
     var cache = new ExperimentCache();
     var sitting =
-        new Sitting(
-            inputs ->
-                new LessonPlay(
-                        lesson,
-                        simulator.stage(lesson.scenario(), usedSeed, line -> {}),
-                        usedSeed,
-                        cache,
-                        inputs)
-                    .runSetupAlone());
+        new Sitting(inputs ->
+            new LessonPlay(
+                    lesson,
+                    simulator.stage(lesson.scenario(), usedSeed, line -> {}),
+                    usedSeed,
+                    cache,
+                    inputs)
+                .runSetupAlone());
     boolean interactive = !noPause && context.inputIsTerminal() && context.outputIsTerminal();
     var pager = new Pager(interactive, context.input(), context.interrupted(), this::print);
     try {

@@ -67,12 +67,11 @@ public final class QuorumCommand extends CliCommand {
     }
     return Orchestrators.named(orchestrator.get())
         .filter(one -> one.has(Capability.SWARM_API) || one.has(Capability.KUBERNETES_API))
-        .orElseThrow(
-            () ->
-                new UserErrorException(
-                    ExitCode.USAGE,
-                    "unknown orchestrator \"%s\"; use swarm or kubernetes"
-                        .formatted(orchestrator.get())));
+        .orElseThrow(() ->
+            new UserErrorException(
+                ExitCode.USAGE,
+                "unknown orchestrator \"%s\"; use swarm or kubernetes"
+                    .formatted(orchestrator.get())));
   }
 
   @Override

@@ -91,16 +91,15 @@ public final class FaultCommand extends CliCommand {
       help.computeIfAbsent(key.name(), unused -> new ArrayList<>())
           .add("%s: %s (%s).".formatted(faults, key.help(), key.syntax()));
     }
-    help.forEach(
-        (key, lines) ->
-            keys.put(
-                key,
-                OptionSpec.builder("--" + key)
-                    .type(String.class)
-                    .paramLabel("VALUE")
-                    .preprocessor((rest, spec, option, info) -> joinValue(rest))
-                    .description(lines.toArray(String[]::new))
-                    .build()));
+    help.forEach((key, lines) ->
+        keys.put(
+            key,
+            OptionSpec.builder("--" + key)
+                .type(String.class)
+                .paramLabel("VALUE")
+                .preprocessor((rest, spec, option, info) -> joinValue(rest))
+                .description(lines.toArray(String[]::new))
+                .build()));
     keys.values().forEach(command::addOption);
   }
 
@@ -148,13 +147,12 @@ public final class FaultCommand extends CliCommand {
   private String step() {
     var options = new LinkedHashMap<String, String>();
     lasts.ifPresent(value -> options.put("for", value));
-    keys.forEach(
-        (key, option) -> {
-          String value = option.getValue();
-          if (value != null) {
-            options.put(key, value);
-          }
-        });
+    keys.forEach((key, option) -> {
+      String value = option.getValue();
+      if (value != null) {
+        options.put(key, value);
+      }
+    });
     if (ClientFault.named(fault).isPresent()) {
       if (!options.isEmpty()) {
         throw error(

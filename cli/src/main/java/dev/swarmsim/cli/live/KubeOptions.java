@@ -61,12 +61,11 @@ final class KubeOptions {
       server
           .serveKubernetes(
               world, nodes.subList(0, cluster.managers().count()), plan, port.orElse(API_PORT))
-          .forEach(
-              (node, address) ->
-                  urls.put(
-                      node,
-                      (plan.certificates().isPresent() ? "https://" : "http://")
-                          + ServeCommand.text(address)));
+          .forEach((node, address) ->
+              urls.put(
+                  node,
+                  (plan.certificates().isPresent() ? "https://" : "http://")
+                      + ServeCommand.text(address)));
     } catch (IOException taken) {
       throw error(taken.getMessage() + "; choose another --api-port");
     }

@@ -83,10 +83,9 @@ public final class LiveCommand extends CliCommand {
   }
 
   private String requireValue(String example) {
-    return value.orElseThrow(
-        () ->
-            new UserErrorException(
-                ExitCode.USAGE,
-                "live %s needs a value, for example: live %s %s".formatted(verb, verb, example)));
+    return value.orElseThrow(() ->
+        new UserErrorException(
+            ExitCode.USAGE,
+            "live %s needs a value, for example: live %s %s".formatted(verb, verb, example)));
   }
 }

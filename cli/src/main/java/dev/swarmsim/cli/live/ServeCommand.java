@@ -231,13 +231,12 @@ public final class ServeCommand extends CliCommand {
       Thread.sleep(POLL_MILLIS);
     }
     CompletableFuture<?> ended =
-        world.enter(
-            now -> {
-              recorder.end(now);
-              // Stop serving now: later requests would be missing from the recording.
-              world.close();
-              return null;
-            });
+        world.enter(now -> {
+          recorder.end(now);
+          // Stop serving now: later requests would be missing from the recording.
+          world.close();
+          return null;
+        });
     try {
       ended.get(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException late) {

@@ -200,28 +200,23 @@ final class WorldOptions {
     ClusterLayout cluster = scenario.cluster().withStaticPods(true);
     cluster
         .problem()
-        .ifPresent(
-            problem -> {
-              throw error(problem);
-            });
+        .ifPresent(problem -> {
+          throw error(problem);
+        });
     return scenario.but().cluster(cluster).build();
   }
 
   private ScenarioSpec withOrchestrator(ScenarioSpec scenario) {
     OrchestratorProfile chosen =
         orchestrator
-            .or(
-                () ->
-                    Optional.of("kubernetes")
-                        .filter(name -> controlPlanes.isPresent() || staticPods))
-            .map(
-                name ->
-                    Orchestrators.named(name)
-                        .orElseThrow(
-                            () ->
-                                error(
-                                    "--orchestrator must be %s, not \"%s\""
-                                        .formatted(Orchestrators.choices(), name))))
+            .or(() ->
+                Optional.of("kubernetes").filter(name -> controlPlanes.isPresent() || staticPods))
+            .map(name ->
+                Orchestrators.named(name)
+                    .orElseThrow(() ->
+                        error(
+                            "--orchestrator must be %s, not \"%s\""
+                                .formatted(Orchestrators.choices(), name))))
             .orElseGet(scenario::orchestrator);
     if (controlPlanes.isPresent()) {
       chosen.require(Capability.KUBERNETES_API, "--control-planes");
@@ -241,10 +236,9 @@ final class WorldOptions {
       }
     }
     SimStage.problem(scenario.runBy(chosen))
-        .ifPresent(
-            problem -> {
-              throw error(problem);
-            });
+        .ifPresent(problem -> {
+          throw error(problem);
+        });
     return scenario.runBy(chosen);
   }
 

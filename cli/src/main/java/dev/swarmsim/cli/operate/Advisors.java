@@ -19,12 +19,9 @@ final class Advisors {
     return ALL.stream()
         .filter(advisor -> advisor.profile().equals(orchestrator))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new UserErrorException(
-                    ExitCode.USAGE,
-                    "there is no advice for "
-                        + orchestrator.title()
-                        + "; use Swarm or Kubernetes"));
+        .orElseThrow(() ->
+            new UserErrorException(
+                ExitCode.USAGE,
+                "there is no advice for " + orchestrator.title() + "; use Swarm or Kubernetes"));
   }
 }

@@ -270,16 +270,14 @@ public final class ImportCommand extends CliCommand {
             .map(word -> named(importers, word))
             .or(() -> importers.stream().filter(one -> one.recognizes(files)).findFirst())
             .or(() -> importers.stream().filter(Importer::hasOptions).findFirst())
-            .or(
-                () ->
-                    importers.stream()
-                        .filter(
-                            one ->
-                                !files.isEmpty()
-                                    && output
-                                        .filter(file -> file.toString().endsWith(one.extension()))
-                                        .isPresent())
-                        .findFirst())
+            .or(() ->
+                importers.stream()
+                    .filter(one ->
+                        !files.isEmpty()
+                            && output
+                                .filter(file -> file.toString().endsWith(one.extension()))
+                                .isPresent())
+                    .findFirst())
             .orElse(importers.getFirst());
     for (Importer other : importers) {
       if (!other.equals(chosen) && other.hasOptions()) {
@@ -294,14 +292,13 @@ public final class ImportCommand extends CliCommand {
     return importers.stream()
         .filter(one -> one.orchestrator().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                usage(
-                    "--orchestrator must be %s, not \"%s\""
-                        .formatted(
-                            String.join(
-                                " or ", importers.stream().map(Importer::orchestrator).toList()),
-                            word)));
+        .orElseThrow(() ->
+            usage(
+                "--orchestrator must be %s, not \"%s\""
+                    .formatted(
+                        String.join(
+                            " or ", importers.stream().map(Importer::orchestrator).toList()),
+                        word)));
   }
 
   private static boolean isStandardOutput(Path file) {

@@ -42,11 +42,10 @@ final class OutageImport {
     this.window = window;
     this.importers = importers;
     var unused =
-        files.anyMatch(
-            text -> {
-              read(text);
-              return false;
-            });
+        files.anyMatch(text -> {
+          read(text);
+          return false;
+        });
     if (record.size() == 0) {
       var lines = new ArrayList<>(record.notes());
       lines.addFirst(

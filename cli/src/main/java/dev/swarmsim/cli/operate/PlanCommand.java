@@ -214,11 +214,10 @@ public final class PlanCommand extends AssumingCommand {
     if (!typed.contains("<<<") && nameStandardInput(typed)) {
       files.put(STANDARD_INPUT, new LocalWorkspace(context, this::protect).standardInput());
     }
-    kustomization.ifPresent(
-        directory -> {
-          typed.addAll(List.of("-f", "kustomized.yaml"));
-          files.put(typed.getLast(), Kustomization.render(directory, context));
-        });
+    kustomization.ifPresent(directory -> {
+      typed.addAll(List.of("-f", "kustomized.yaml"));
+      files.put(typed.getLast(), Kustomization.render(directory, context));
+    });
     return new Typed(title, PlanRequest.of(typed, files, withValues));
   }
 

@@ -41,11 +41,9 @@ public final class OutputDirectory {
             .map(file -> file.getFileName().toString())
             .filter(name -> !ours.contains(name))
             .min(String::compareTo)
-            .ifPresent(
-                other -> {
-                  throw error(
-                      path, "it contains \"" + other + "\"; choose an empty or new directory");
-                });
+            .ifPresent(other -> {
+              throw error(path, "it contains \"" + other + "\"; choose an empty or new directory");
+            });
       }
     } catch (IOException unwritable) {
       throw error(path, IoErrorText.of(unwritable));

@@ -30,19 +30,18 @@ final class CertificateWatch {
 
   /** Warns if the certificate has expired or expires within seven days. */
   void warnAt(Instant now) {
-    files.ifPresent(
-        tls -> {
-          Instant end = tls.expires();
-          if (end.isBefore(now)) {
-            warnings.accept(
-                "warning: certificate %s expired at %s and other nodes will reject it; replace the file"
-                    .formatted(tls.certificateChain(), end));
-          } else if (end.isBefore(now.plus(SOON))) {
-            warnings.accept(
-                "warning: certificate %s expires at %s; replace the file before then"
-                    .formatted(tls.certificateChain(), end));
-          }
-        });
+    files.ifPresent(tls -> {
+      Instant end = tls.expires();
+      if (end.isBefore(now)) {
+        warnings.accept(
+            "warning: certificate %s expired at %s and other nodes will reject it; replace the file"
+                .formatted(tls.certificateChain(), end));
+      } else if (end.isBefore(now.plus(SOON))) {
+        warnings.accept(
+            "warning: certificate %s expires at %s; replace the file before then"
+                .formatted(tls.certificateChain(), end));
+      }
+    });
   }
 
   /** Reloads the certificates if their files have changed since the last call. */

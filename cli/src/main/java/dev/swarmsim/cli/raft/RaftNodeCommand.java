@@ -150,10 +150,9 @@ public final class RaftNodeCommand extends CliCommand {
       Member self =
           initialMembers
               .member(new MemberId(id))
-              .orElseThrow(
-                  () ->
-                      new IllegalArgumentException(
-                          "--id %d does not match any --member".formatted(id)));
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "--id %d does not match any --member".formatted(id)));
       if (forceNewCluster) {
         print(
             "node %d continues as the only member, with all entries up to %s"

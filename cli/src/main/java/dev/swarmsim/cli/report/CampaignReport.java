@@ -94,13 +94,11 @@ public record CampaignReport(
     }
     tally
         .statements()
-        .forEach(
-            (scenario, counts) -> {
-              lines.add("");
-              lines.add("expectations of " + scenario + " (number of runs):");
-              counts.forEach(
-                  (statement, runs) -> lines.add(format("  %,10d  %s", runs, statement)));
-            });
+        .forEach((scenario, counts) -> {
+          lines.add("");
+          lines.add("expectations of " + scenario + " (number of runs):");
+          counts.forEach((statement, runs) -> lines.add(format("  %,10d  %s", runs, statement)));
+        });
     lines.add("");
     lines.add("coverage (number of runs that reached each mark):");
     tally.reached().forEach((mark, runs) -> lines.add(format("  %,10d  %s", runs, mark)));
@@ -144,13 +142,12 @@ public record CampaignReport(
 
   private String otherBuilds(Build build) {
     return builds.entrySet().stream()
-            .map(
-                made ->
-                    format(
-                        "%,d by %s%s",
-                        made.getValue(),
-                        made.getKey(),
-                        build.isOtherThan(made.getKey()) ? "" : ", this one"))
+            .map(made ->
+                format(
+                    "%,d by %s%s",
+                    made.getValue(),
+                    made.getKey(),
+                    build.isOtherThan(made.getKey()) ? "" : ", this one"))
             .collect(Collectors.joining("; ", "runs by build: ", ""))
         + ". A failure found by another build may not reproduce on this one";
   }

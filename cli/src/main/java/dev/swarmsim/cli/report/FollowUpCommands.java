@@ -39,11 +39,10 @@ public record FollowUpCommands(
     if (failed) {
       suggestions.add(new Suggestion(command("explain"), "see why it happened"));
     }
-    kept.ifPresent(
-        directory -> {
-          suggestions.add(new Suggestion(command("replay"), "verify that it reproduces exactly"));
-          suggestions.add(new Suggestion(command("step"), "step through it event by event"));
-        });
+    kept.ifPresent(directory -> {
+      suggestions.add(new Suggestion(command("replay"), "verify that it reproduces exactly"));
+      suggestions.add(new Suggestion(command("step"), "step through it event by event"));
+    });
     suggestions.add(new Suggestion(reportCommand(), "write an HTML report"));
     if (failed) {
       suggestions.add(new Suggestion(command("shrink"), "reduce it to a smaller scenario"));
@@ -51,13 +50,12 @@ public record FollowUpCommands(
     }
     int width =
         suggestions.stream().mapToInt(suggestion -> suggestion.command().length()).max().orElse(0);
-    suggestions.forEach(
-        suggestion ->
-            lines.add(
-                "  "
-                    + suggestion.command()
-                    + " ".repeat(width + 2 - suggestion.command().length())
-                    + suggestion.what()));
+    suggestions.forEach(suggestion ->
+        lines.add(
+            "  "
+                + suggestion.command()
+                + " ".repeat(width + 2 - suggestion.command().length())
+                + suggestion.what()));
     return lines;
   }
 

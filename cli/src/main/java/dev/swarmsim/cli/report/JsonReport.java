@@ -99,14 +99,13 @@ final class JsonReport {
 
   static List<Map<String, Object>> log(List<RunLogLine> log) {
     return log.stream()
-        .map(
-            line ->
-                new JsonObject()
-                    .put("timeNanos", line.timeNanos())
-                    .put("kind", line.kind().name().toLowerCase(Locale.ROOT))
-                    .put("node", line.node())
-                    .put("text", line.text())
-                    .build())
+        .map(line ->
+            new JsonObject()
+                .put("timeNanos", line.timeNanos())
+                .put("kind", line.kind().name().toLowerCase(Locale.ROOT))
+                .put("node", line.node())
+                .put("text", line.text())
+                .build())
         .toList();
   }
 

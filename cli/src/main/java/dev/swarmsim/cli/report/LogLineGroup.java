@@ -58,13 +58,10 @@ final class LogLineGroup {
           .orElse(first);
     }
     String text =
-        unit.map(
-                one ->
-                    "%s: %s %s"
-                        .formatted(
-                            one.workload(),
-                            Prose.count(members, words.unit()),
-                            plural(change(one))))
+        unit.map(one ->
+                "%s: %s %s"
+                    .formatted(
+                        one.workload(), Prose.count(members, words.unit()), plural(change(one))))
             .orElseGet(() -> nodes + remainder() + " " + plural(first.text()));
     return new RunLogLine(last.timeNanos(), first.kind(), "", text);
   }

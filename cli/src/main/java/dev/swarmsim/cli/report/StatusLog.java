@@ -145,11 +145,8 @@ public final class StatusLog implements ClusterObserver {
       return;
     }
     String what =
-        lost.map(
-                before ->
-                    before.group() == now.group()
-                        ? "the quorum is back"
-                        : "a new cluster has a quorum")
+        lost.map(before ->
+                before.group() == now.group() ? "the quorum is back" : "a new cluster has a quorum")
             .orElse("the quorum is lost");
     lost = now.isReached() ? Optional.empty() : Optional.of(now);
     sink.status(

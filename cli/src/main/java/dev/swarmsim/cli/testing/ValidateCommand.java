@@ -43,9 +43,8 @@ public final class ValidateCommand extends CliCommand {
         ScenarioSpec scenario = loader.read(file);
         print(paint.good("valid") + "    " + file);
         WorkloadTypos.in(scenario)
-            .forEach(
-                typo ->
-                    printError("%s:%s: warning: %s".formatted(file, typo.line(), typo.message())));
+            .forEach(typo ->
+                printError("%s:%s: warning: %s".formatted(file, typo.line(), typo.message())));
       } catch (ScenarioException errors) {
         invalid++;
         print(paint.bad("invalid") + "  " + file);

@@ -9,9 +9,8 @@ public final class ShardConverter implements ITypeConverter<Shard> {
   @Override
   public Shard convert(String text) {
     return Shard.parse(text)
-        .orElseThrow(
-            () ->
-                new TypeConversionException(
-                    "\"" + text + "\" is not a shard; use I/N with I less than N, such as 0/4"));
+        .orElseThrow(() ->
+            new TypeConversionException(
+                "\"" + text + "\" is not a shard; use I/N with I less than N, such as 0/4"));
   }
 }

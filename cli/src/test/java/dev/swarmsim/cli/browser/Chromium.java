@@ -77,10 +77,9 @@ final class Chromium implements WebSocket.Listener {
       Optional<Path> program =
           Pattern.compile(File.pathSeparator)
               .splitAsStream(System.getenv("PATH"))
-              .flatMap(
-                  directory ->
-                      Stream.of("chromium", "chromium-browser", "google-chrome")
-                          .map(name -> Path.of(directory, name)))
+              .flatMap(directory ->
+                  Stream.of("chromium", "chromium-browser", "google-chrome")
+                      .map(name -> Path.of(directory, name)))
               .filter(Files::isExecutable)
               .findFirst();
       Assumptions.assumeTrue(program.isPresent(), "Chromium is not installed");

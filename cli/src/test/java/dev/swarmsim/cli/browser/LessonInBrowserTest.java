@@ -174,11 +174,10 @@ class LessonInBrowserTest {
             + step.choices().stream().limit(1).mapToInt(choice -> choice.stops().size()).sum();
     assertEquals(stops, read(LessonPlay::stops).size());
     read(LessonPlay::guessed)
-        .ifPresent(
-            index -> {
-              String reply = result.replies().get(index).getFirst().text().replace("`", "");
-              page.browser.awaitText(".lesson-remark", reply);
-            });
+        .ifPresent(index -> {
+          String reply = result.replies().get(index).getFirst().text().replace("`", "");
+          page.browser.awaitText(".lesson-remark", reply);
+        });
   }
 
   private static void crashAnotherMachineAndUndo() {
@@ -191,22 +190,15 @@ class LessonInBrowserTest {
         page.browser.eval(
             "page.player.stage.frame.machines.filter(m => m.state === 'up').map(m => m.name)");
     String other =
-        read(
-            play ->
-                play.stage().names().stream()
-                    .filter(
-                        name -> play.stage().facts().up(name) && ((List<?>) drawn).contains(name))
-                    .filter(
-                        name ->
-                            play.taskTargets().stream()
-                                .noneMatch(target -> target.name().equals(name)))
-                    .findFirst()
-                    .or(
-                        () ->
-                            play.stage().names().stream()
-                                .filter(play.stage().facts()::up)
-                                .findFirst())
-                    .orElseThrow());
+        read(play ->
+            play.stage().names().stream()
+                .filter(name -> play.stage().facts().up(name) && ((List<?>) drawn).contains(name))
+                .filter(name ->
+                    play.taskTargets().stream().noneMatch(target -> target.name().equals(name)))
+                .findFirst()
+                .or(() ->
+                    play.stage().names().stream().filter(play.stage().facts()::up).findFirst())
+                .orElseThrow());
     String hash = read(play -> play.stage().traceHash());
     learner.use("node:" + other, "Crash");
     page.browser.await("document.querySelector('.lesson[data-scene=mistake]')");

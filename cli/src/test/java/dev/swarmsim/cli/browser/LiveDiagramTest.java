@@ -220,11 +220,9 @@ class LiveDiagramTest {
   /** Returns each node's name, Raft role, term and running tasks in the engine. */
   private static List<String> actual(SessionWorld world) {
     return world.live().enter(SimStage::nodes).join().stream()
-        .map(
-            node ->
-                "%s %s %s %s"
-                    .formatted(
-                        node.name(), node.role(), node.term(), String.join(",", node.running())))
+        .map(node ->
+            "%s %s %s %s"
+                .formatted(node.name(), node.role(), node.term(), String.join(",", node.running())))
         .toList();
   }
 
@@ -264,10 +262,8 @@ class LiveDiagramTest {
                   + " one.textContent.includes('web runs 4 of 5'))"));
       assertTrue(
           page.world.live().twin().orElseThrow().comparison().get().spans().stream()
-              .anyMatch(
-                  span ->
-                      span.subject().equals("node/w1")
-                          && span.phase() == KubernetesPhase.NOT_READY));
+              .anyMatch(span ->
+                  span.subject().equals("node/w1") && span.phase() == KubernetesPhase.NOT_READY));
       assertEquals(List.of(), browser.accessibilityFindings());
       assertEquals(List.of(), browser.problems());
     }

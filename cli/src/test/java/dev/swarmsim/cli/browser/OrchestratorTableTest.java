@@ -27,14 +27,13 @@ class OrchestratorTableTest {
 
   private static void picture(Browser browser, String name) {
     Optional.ofNullable(System.getProperty("swarmsim.screenshots"))
-        .ifPresent(
-            directory -> {
-              // Cards glide to their places.
-              browser.await(
-                  "document.getAnimations().every(one => one.playState !== 'running' ||"
-                      + " one.effect.getTiming().iterations === Infinity)");
-              browser.screenshot(Path.of(directory, name + ".png"));
-            });
+        .ifPresent(directory -> {
+          // Cards glide to their places.
+          browser.await(
+              "document.getAnimations().every(one => one.playState !== 'running' ||"
+                  + " one.effect.getTiming().iterations === Infinity)");
+          browser.screenshot(Path.of(directory, name + ".png"));
+        });
   }
 
   /** Asserts that the texts and tooltips of some elements have no word of a known orchestrator. */

@@ -492,24 +492,23 @@ class SessionCommandsTest {
     var next = new AtomicInteger();
     var shell =
         new TestTerminal(new WorldSimulator())
-            .interruptedWhen(
-                () -> {
-                  if (!isServed(control)) {
-                    return false;
-                  }
-                  int number = next.getAndIncrement();
-                  if (number >= commands.length) {
-                    return true;
-                  }
-                  var words = new ArrayList<>(List.of(commands[number]));
-                  words.addAll(1, List.of("--control", "127.0.0.1:" + control));
-                  var client = new TestTerminal(new WorldSimulator()).typing(input);
-                  if (interruptsWaiting) {
-                    client.interruptedAfterError("the cluster is paused");
-                  }
-                  results.add(client.type(words.toArray(String[]::new)));
-                  return false;
-                });
+            .interruptedWhen(() -> {
+              if (!isServed(control)) {
+                return false;
+              }
+              int number = next.getAndIncrement();
+              if (number >= commands.length) {
+                return true;
+              }
+              var words = new ArrayList<>(List.of(commands[number]));
+              words.addAll(1, List.of("--control", "127.0.0.1:" + control));
+              var client = new TestTerminal(new WorldSimulator()).typing(input);
+              if (interruptsWaiting) {
+                client.interruptedAfterError("the cluster is paused");
+              }
+              results.add(client.type(words.toArray(String[]::new)));
+              return false;
+            });
     var words = new ArrayList<>(List.of("serve", "--port", "0", "--control-port", "" + control));
     words.addAll(options);
     return shell.type(words.toArray(String[]::new));

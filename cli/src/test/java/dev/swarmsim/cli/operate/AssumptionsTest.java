@@ -46,16 +46,15 @@ class AssumptionsTest {
     return ImportFixtures.shell(home)
         .type(
             Stream.of(command.split(" ", -1))
-                .flatMap(
-                    word ->
-                        word.equals("F")
-                            ? Stream.of(
-                                home + "/c.cluster",
-                                "--assumptions",
-                                file.toString(),
-                                "--format",
-                                "json")
-                            : Stream.of(word))
+                .flatMap(word ->
+                    word.equals("F")
+                        ? Stream.of(
+                            home + "/c.cluster",
+                            "--assumptions",
+                            file.toString(),
+                            "--format",
+                            "json")
+                        : Stream.of(word))
                 .toArray(String[]::new));
   }
 
@@ -170,11 +169,10 @@ class AssumptionsTest {
 
   @Test
   void waivedLossOfTheQuorumIsStillShown() throws IOException {
-    cluster.objects.replaceAll(
-        node ->
-            node.name().equals("n1")
-                ? node.withLabel("node-role.kubernetes.io/control-plane", "")
-                : node);
+    cluster.objects.replaceAll(node ->
+        node.name().equals("n1")
+            ? node.withLabel("node-role.kubernetes.io/control-plane", "")
+            : node);
     save();
     lines.add("quorum:cluster it is a lab");
 
@@ -296,10 +294,9 @@ class AssumptionsTest {
   void reducedCopyOfALargeClusterHasTheSameHarm(String operation) throws IOException {
     cluster.deployment("shop/web", "1", "n1").deployment("shop/big", "2500m", "n1", "n2", "n3");
     Stream.of("n2", "n3")
-        .forEach(
-            node ->
-                cluster.deployment(
-                    "other/" + node, "1m", Collections.nCopies(251, node).toArray(String[]::new)));
+        .forEach(node ->
+            cluster.deployment(
+                "other/" + node, "1m", Collections.nCopies(251, node).toArray(String[]::new)));
     save();
     String question = "safe F n1 --runs 1 --to " + operation;
 

@@ -239,12 +239,11 @@ class ImportCommandTest {
   void managerWithoutALeaderIsImportedAsFarAsPossible() throws Exception {
     try (var served = new ServedForImport(shop().spec("shop"), ListenOptions.free())) {
       assertEquals(0, importFrom(served.host("manager-3")).exitCode());
-      served.with(
-          stage -> {
-            stage.crash(List.of("manager-1", "manager-2"));
-            stage.runFor(3 * MINUTE_NANOS);
-            return null;
-          });
+      served.with(stage -> {
+        stage.crash(List.of("manager-1", "manager-2"));
+        stage.runFor(3 * MINUTE_NANOS);
+        return null;
+      });
 
       SwarmFile alone = imported(shell(home), "-H", served.host("manager-3"));
       String completed = importFrom(served.host("manager-3")).out();

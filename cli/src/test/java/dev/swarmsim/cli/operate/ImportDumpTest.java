@@ -246,11 +246,10 @@ class ImportDumpTest {
   @Test
   void scrubbedValuesCostANote() throws IOException {
     saveAll();
-    files.replaceAll(
-        (name, text) ->
-            text.replaceAll("\"uid\":\"[^\"]*\"", "\"uid\":\"0\"")
-                .replaceAll("\"startTime\":\"[^\"]*\"", "\"startTime\":\"null\"")
-                .replace("\"kubeletVersion\"", "\"machineID\":0,\"kubeletVersion\""));
+    files.replaceAll((name, text) ->
+        text.replaceAll("\"uid\":\"[^\"]*\"", "\"uid\":\"0\"")
+            .replaceAll("\"startTime\":\"[^\"]*\"", "\"startTime\":\"null\"")
+            .replace("\"kubeletVersion\"", "\"machineID\":0,\"kubeletVersion\""));
 
     ClusterCapture capture = imported(directory());
 

@@ -151,30 +151,27 @@ class ImportEquivalenceTest {
     after
         .objects()
         .getNodesList()
-        .forEach(
-            node ->
-                text.append(
-                    List.of(
-                        after.machine(node.getId()),
-                        node.getRole(),
-                        node.getStatus().getState(),
-                        node.getStatus().getAddress(),
-                        node.getSpec().getAvailability())));
+        .forEach(node ->
+            text.append(
+                List.of(
+                    after.machine(node.getId()),
+                    node.getRole(),
+                    node.getStatus().getState(),
+                    node.getStatus().getAddress(),
+                    node.getSpec().getAvailability())));
     List<String> old = running(before);
     for (Service service : after.objects().getServicesList()) {
       Map<String, Long> tasks =
           after.objects().getTasksList().stream()
-              .filter(
-                  task ->
-                      task.getServiceId().equals(service.getId())
-                          && task.getDesiredStateValue() <= TaskState.RUNNING_VALUE)
-              .map(
-                  task ->
-                      old.contains(task.getId())
-                          ? "kept"
-                          : service.getUpdateStatus().getState() == UpdateStatus.State.PAUSED
-                              ? "failing"
-                              : task.getStatus().getState().name())
+              .filter(task ->
+                  task.getServiceId().equals(service.getId())
+                      && task.getDesiredStateValue() <= TaskState.RUNNING_VALUE)
+              .map(task ->
+                  old.contains(task.getId())
+                      ? "kept"
+                      : service.getUpdateStatus().getState() == UpdateStatus.State.PAUSED
+                          ? "failing"
+                          : task.getStatus().getState().name())
               .collect(Collectors.groupingBy(kind -> kind, TreeMap::new, Collectors.counting()));
       text.append('\n')
           .append(

@@ -103,10 +103,9 @@ final class ImportFixtures {
 
   static List<String> running(SwarmFile file) {
     return file.objects().getTasksList().stream()
-        .filter(
-            task ->
-                task.getStatus().getState() == TaskState.RUNNING
-                    && task.getDesiredState() == TaskState.RUNNING)
+        .filter(task ->
+            task.getStatus().getState() == TaskState.RUNNING
+                && task.getDesiredState() == TaskState.RUNNING)
         .map(Task::getId)
         .toList();
   }

@@ -247,9 +247,8 @@ class ImportSavedOutputTest {
             "input:6: not a whole row",
             TICKET.replace("2/3", "2/99999999999"),
             "expected replicas")
-        .forEach(
-            (input, message) ->
-                assertRejected(message, shell(home).typing(input).type("import", "-", "-o", "-")));
+        .forEach((input, message) ->
+            assertRejected(message, shell(home).typing(input).type("import", "-", "-o", "-")));
     assertRejected("already a swarm file", shell(home).type("import", SHOP.toString()));
   }
 

@@ -142,12 +142,11 @@ final class StatusLogTest {
   void randomFaultsCommitNothingWhileTheQuorumIsLost(long seed) {
     var lost = new TreeMap<Long, Boolean>(Map.of(-1L, false));
     var log =
-        new StatusLog(
-            (time, line) -> {
-              if (line.text().contains("quorum")) {
-                lost.put(time, !line.good());
-              }
-            });
+        new StatusLog((time, line) -> {
+          if (line.text().contains("quorum")) {
+            lost.put(time, !line.good());
+          }
+        });
     var writes = new Writes();
     RunSettings options = RunSettings.DEFAULT.withSeed(seed);
 
@@ -156,13 +155,11 @@ final class StatusLogTest {
     log.end();
 
     assertFalse(writes.committedNanos.isEmpty());
-    writes.committedNanos.forEach(
-        (entry, committedNanos) -> {
-          Map.Entry<Long, Boolean> state = lost.lowerEntry(writes.appendedNanos.get(entry));
-          assertFalse(
-              state.getValue() && state.equals(lost.floorEntry(committedNanos)),
-              entry + " in " + lost);
-        });
+    writes.committedNanos.forEach((entry, committedNanos) -> {
+      Map.Entry<Long, Boolean> state = lost.lowerEntry(writes.appendedNanos.get(entry));
+      assertFalse(
+          state.getValue() && state.equals(lost.floorEntry(committedNanos)), entry + " in " + lost);
+    });
     assertEquals(ScenarioRun.run(DefaultCampaign.spec(), options).traceHash(), watched.traceHash());
   }
 

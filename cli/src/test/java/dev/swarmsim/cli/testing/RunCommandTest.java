@@ -98,10 +98,9 @@ class RunCommandTest {
   void internalErrorHasAStackTraceAndAsksForAReport() {
     var world =
         FakeSimulator.held()
-            .before(
-                () -> {
-                  throw new IllegalStateException("the world ended");
-                });
+            .before(() -> {
+              throw new IllegalStateException("the world ended");
+            });
 
     var result = new TestTerminal(world).type("run", TestTerminal.ONE, "--seed", "0x7f3a");
 
@@ -119,10 +118,9 @@ class RunCommandTest {
   void outOfMemoryIsNotACheckViolation() {
     FakeSimulator world =
         FakeSimulator.held()
-            .before(
-                () -> {
-                  throw new OutOfMemoryError("Java heap space");
-                });
+            .before(() -> {
+              throw new OutOfMemoryError("Java heap space");
+            });
 
     var result = new TestTerminal(world).type("run", TestTerminal.ONE);
 

@@ -52,11 +52,9 @@ public record Access(
       return false;
     } else if (!path.isEmpty()) {
       return rule.texts("nonResourceURLs").stream()
-          .anyMatch(
-              url ->
-                  url.equals(path)
-                      || (url.endsWith("*")
-                          && path.startsWith(url.substring(0, url.length() - 1))));
+          .anyMatch(url ->
+              url.equals(path)
+                  || (url.endsWith("*") && path.startsWith(url.substring(0, url.length() - 1))));
     }
     return lists(rule, "apiGroups", group)
         && (lists(rule, "resources", resource)

@@ -45,10 +45,9 @@ public record Authorizer(ObjectCache objects) {
     return Stream.concat(
             objects.all(ApiKind.CLUSTER_ROLE_BINDING).stream(),
             objects.in(ApiKind.ROLE_BINDING, namespace).stream())
-        .filter(
-            binding ->
-                binding.trees("subjects").stream()
-                    .anyMatch(subject -> identity.is(subject, binding.namespace())))
+        .filter(binding ->
+            binding.trees("subjects").stream()
+                .anyMatch(subject -> identity.is(subject, binding.namespace())))
         .map(binding -> new Grant(binding, role(binding)))
         .toList();
   }
@@ -164,11 +163,10 @@ public record Authorizer(ObjectCache objects) {
     var lacking = new TreeMap<String, List<String>>();
     asked.stream()
         .filter(access -> held.stream().noneMatch(access::isGrantedBy))
-        .forEach(
-            access ->
-                lacking
-                    .computeIfAbsent(target(access), unused -> new ArrayList<>())
-                    .add(access.verb()));
+        .forEach(access ->
+            lacking
+                .computeIfAbsent(target(access), unused -> new ArrayList<>())
+                .add(access.verb()));
     if (!lacking.isEmpty()) {
       throw ApiError.forbidden(
           kind,
@@ -220,12 +218,10 @@ public record Authorizer(ObjectCache objects) {
   public static List<Tree> aggregated(Tree role, Collection<Tree> clusterRoles) {
     return role.trees("aggregationRule.clusterRoleSelectors").stream()
         .map(selector -> Selector.at(Tree.of("selector", selector), "selector"))
-        .flatMap(
-            selector ->
-                clusterRoles.stream()
-                    .filter(
-                        other ->
-                            !other.name().equals(role.name()) && selector.matches(other.labels())))
+        .flatMap(selector ->
+            clusterRoles.stream()
+                .filter(
+                    other -> !other.name().equals(role.name()) && selector.matches(other.labels())))
         .flatMap(other -> other.trees("rules").stream())
         .distinct()
         .toList();

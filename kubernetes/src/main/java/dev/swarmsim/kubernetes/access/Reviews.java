@@ -19,19 +19,18 @@ public record Reviews(ObjectCache objects, long nowNanos) {
       case "SelfSubjectReview" -> Tree.of("userInfo", info(caller));
       case "TokenReview" ->
           Tokens.verify(spec.tree("claims"), spec.texts("audiences"), objects, nowNanos)
-              .map(
-                  user ->
-                      Tree.of(
-                          "authenticated",
-                          true,
-                          "user",
-                          info(user),
-                          "audiences",
-                          spec.has("audiences")
-                              ? spec.texts("audiences").stream()
-                                  .filter(spec.texts("claims.aud")::contains)
-                                  .toList()
-                              : spec.at("claims.aud")))
+              .map(user ->
+                  Tree.of(
+                      "authenticated",
+                      true,
+                      "user",
+                      info(user),
+                      "audiences",
+                      spec.has("audiences")
+                          ? spec.texts("audiences").stream()
+                              .filter(spec.texts("claims.aud")::contains)
+                              .toList()
+                          : spec.at("claims.aud")))
               .orElse(Tree.of("user", Tree.EMPTY, "error", "invalid bearer token"));
       case "SelfSubjectRulesReview" -> {
         List<Tree> rules =

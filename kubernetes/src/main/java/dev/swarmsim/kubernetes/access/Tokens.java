@@ -91,10 +91,9 @@ public final class Tokens {
             .skip(1)
             .filter(one -> one.kind().equals(reference.text("kind")))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    ApiError.badRequest(
-                        "cannot bind token to object of type " + reference.text("kind")));
+            .orElseThrow(() ->
+                ApiError.badRequest(
+                    "cannot bind token to object of type " + reference.text("kind")));
     return objects
         .find(kind, kind.isNamespaced() ? account.namespace() : "", reference.text("name"))
         .filter(found -> reference.text("uid", found.uid()).equals(found.uid()))

@@ -263,12 +263,11 @@ public final class ObjectCache {
     Map<String, Tree> theirs = other.of(kind).objects;
     of(kind)
         .objects
-        .forEach(
-            (key, object) -> {
-              if (!Tree.same(object, theirs.get(key))) {
-                lacking.add(object);
-              }
-            });
+        .forEach((key, object) -> {
+          if (!Tree.same(object, theirs.get(key))) {
+            lacking.add(object);
+          }
+        });
     return lacking;
   }
 

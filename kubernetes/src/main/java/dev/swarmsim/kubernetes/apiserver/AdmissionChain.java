@@ -199,11 +199,10 @@ record AdmissionChain(
     ApiKind.of(stored)
         .filter(kind -> kind != ApiKind.CUSTOM)
         .map(RuleTable::of)
-        .ifPresent(
-            own -> {
-              MetadataRules.check(Part.of(stored, errors), Tree.EMPTY, own);
-              own.validate(Part.of(stored, errors), Tree.EMPTY, context);
-            });
+        .ifPresent(own -> {
+          MetadataRules.check(Part.of(stored, errors), Tree.EMPTY, own);
+          own.validate(Part.of(stored, errors), Tree.EMPTY, context);
+        });
     return !errors.isEmpty();
   }
 

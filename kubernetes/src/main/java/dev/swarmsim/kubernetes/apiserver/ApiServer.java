@@ -248,16 +248,15 @@ public final class ApiServer {
   }
 
   private void catchUp(long deadline, Consumer<ApiResult> failed, Runnable task) {
-    etcd.catchUp(
-        (ending, revision) -> {
-          if (ending == EtcdClient.Ending.DONE) {
-            task.run();
-          } else if (timers.routine().monotonicNanos() < deadline) {
-            catchUp(deadline, failed, task);
-          } else {
-            failed.accept(timeout());
-          }
-        });
+    etcd.catchUp((ending, revision) -> {
+      if (ending == EtcdClient.Ending.DONE) {
+        task.run();
+      } else if (timers.routine().monotonicNanos() < deadline) {
+        catchUp(deadline, failed, task);
+      } else {
+        failed.accept(timeout());
+      }
+    });
   }
 
   /** Returns the result of a request that has taken too long. */
@@ -283,21 +282,20 @@ public final class ApiServer {
   private void inTurn(ApiRequest request, long deadline, Consumer<ApiResult> result) {
     Deque<Runnable> queue =
         quotaQueues.computeIfAbsent(request.namespace(), unused -> new ArrayDeque<>());
-    queue.add(
-        () ->
-            write(
-                request,
-                deadline,
-                false,
-                response -> {
-                  queue.remove();
-                  if (queue.isEmpty()) {
-                    quotaQueues.remove(request.namespace());
-                  } else {
-                    timers.after(0, queue.element());
-                  }
-                  result.accept(response);
-                }));
+    queue.add(() ->
+        write(
+            request,
+            deadline,
+            false,
+            response -> {
+              queue.remove();
+              if (queue.isEmpty()) {
+                quotaQueues.remove(request.namespace());
+              } else {
+                timers.after(0, queue.element());
+              }
+              result.accept(response);
+            }));
     if (queue.size() == 1) {
       queue.element().run();
     }

@@ -50,14 +50,13 @@ final class ObjectLists {
       Collection<Tree> rest =
           cache
               .at(request.kind(), revision)
-              .orElseThrow(
-                  () ->
-                      new ApiError(
-                          410,
-                          "Expired",
-                          "The provided continue parameter is too old to display a consistent list"
-                              + " result. You can start a new list without the continue"
-                              + " parameter."))
+              .orElseThrow(() ->
+                  new ApiError(
+                      410,
+                      "Expired",
+                      "The provided continue parameter is too old to display a consistent list"
+                          + " result. You can start a new list without the continue"
+                          + " parameter."))
               .tailMap(token[1], false)
               .values();
       source = one -> rest.stream().filter(one::matches);
@@ -66,10 +65,9 @@ final class ObjectLists {
       Collection<Tree> past =
           cache
               .at(request.kind(), revision)
-              .orElseThrow(
-                  () ->
-                      new ApiError(
-                          410, "Expired", "The resourceVersion for the provided list is too old."))
+              .orElseThrow(() ->
+                  new ApiError(
+                      410, "Expired", "The resourceVersion for the provided list is too old."))
               .values();
       source = one -> past.stream().filter(one::matches);
     }

@@ -49,19 +49,17 @@ final class QuotaAdmission {
       Tree hard = quota.tree("status.hard");
       Tree used = quota.tree("status.used");
       Tree total =
-          used.mapValues(
-              (name, amount) ->
-                  more.containsKey(name)
-                      ? Quantity.parse(amount.toString()).plus(more.get(name)).toString()
-                      : amount);
+          used.mapValues((name, amount) ->
+              more.containsKey(name)
+                  ? Quantity.parse(amount.toString()).plus(more.get(name)).toString()
+                  : amount);
       List<String> exceeded =
           hard.keys().stream()
-              .filter(
-                  name ->
-                      more.containsKey(name)
-                          && Quantity.parse(total.value(name))
-                                  .compareTo(Quantity.parse(hard.value(name)))
-                              > 0)
+              .filter(name ->
+                  more.containsKey(name)
+                      && Quantity.parse(total.value(name))
+                              .compareTo(Quantity.parse(hard.value(name)))
+                          > 0)
               .toList();
       if (!exceeded.isEmpty()) {
         throw ApiError.forbidden(

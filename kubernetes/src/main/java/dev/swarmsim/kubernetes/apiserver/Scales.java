@@ -28,11 +28,8 @@ public final class Scales {
     Tree metadata =
         workload
             .tree("metadata")
-            .mapValues(
-                (key, value) ->
-                    key.matches("name|namespace|uid|resourceVersion|creationTimestamp")
-                        ? value
-                        : null);
+            .mapValues((key, value) ->
+                key.matches("name|namespace|uid|resourceVersion|creationTimestamp") ? value : null);
     return Tree.of(
         "apiVersion",
         "autoscaling/v1",

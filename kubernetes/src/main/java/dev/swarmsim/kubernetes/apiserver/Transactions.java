@@ -41,10 +41,8 @@ final class Transactions {
       List<String> after = object == null ? List.of() : RuleTable.of(kind).uniqueKeys(object);
       before.stream()
           .filter(key -> !after.contains(key))
-          .forEach(
-              key ->
-                  puts.add(
-                      new StoreTransaction.Put(UNIQUE + key, cache.uniqueRevision(key), null)));
+          .forEach(key ->
+              puts.add(new StoreTransaction.Put(UNIQUE + key, cache.uniqueRevision(key), null)));
       after.stream()
           .filter(key -> !before.contains(key))
           .forEach(key -> puts.add(new StoreTransaction.Put(UNIQUE + key, 0, Tree.EMPTY)));

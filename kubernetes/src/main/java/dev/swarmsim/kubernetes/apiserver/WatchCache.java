@@ -233,11 +233,10 @@ public final class WatchCache {
       return Optional.of(objects.byKey(kind));
     }
     var then = new TreeMap<>(objects.byKey(kind));
-    later.forEach(
-        change ->
-            then.compute(
-                kind.key(change.after() == null ? change.before() : change.after()),
-                (key, now) -> change.before()));
+    later.forEach(change ->
+        then.compute(
+            kind.key(change.after() == null ? change.before() : change.after()),
+            (key, now) -> change.before()));
     return Optional.of(then);
   }
 

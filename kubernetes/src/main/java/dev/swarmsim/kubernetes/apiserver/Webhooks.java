@@ -101,10 +101,9 @@ public record Webhooks(ObjectCache objects) {
         && !rule.text("scope").equals(resource.namespaced() ? "Cluster" : "Namespaced")
         && rule.texts("resources").stream()
             .map(pattern -> (pattern + "/").split("/", -1))
-            .anyMatch(
-                parts ->
-                    (parts[0].equals("*") || parts[0].equals(resource.plural()))
-                        && (parts[1].equals("*") || parts[1].equals(write.subresource())));
+            .anyMatch(parts ->
+                (parts[0].equals("*") || parts[0].equals(resource.plural()))
+                    && (parts[1].equals("*") || parts[1].equals(write.subresource())));
   }
 
   private Stream<String> otherVersions(Write write) {

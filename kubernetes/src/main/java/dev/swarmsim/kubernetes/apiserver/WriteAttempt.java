@@ -189,9 +189,8 @@ final class WriteAttempt {
 
   /** Converts a body to the stored version. An applied one takes nothing from the old object. */
   private Tree stored(Tree body, boolean applied) {
-    return view.map(
-            shown ->
-                shown.stored(body, applied || request.name().isEmpty() ? Tree.EMPTY : current()))
+    return view.map(shown ->
+            shown.stored(body, applied || request.name().isEmpty() ? Tree.EMPTY : current()))
         .orElse(body);
   }
 

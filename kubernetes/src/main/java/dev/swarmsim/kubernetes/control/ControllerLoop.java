@@ -84,12 +84,10 @@ public final class ControllerLoop {
     if (!started && isFilled()) {
       started = true;
       Stream.of(ApiKind.values())
-          .forEach(
-              kind ->
-                  objects
-                      .unsorted(kind)
-                      .forEach(
-                          object -> changed(new CacheChange(kind, Tree.EMPTY, object, objects))));
+          .forEach(kind ->
+              objects
+                  .unsorted(kind)
+                  .forEach(object -> changed(new CacheChange(kind, Tree.EMPTY, object, objects))));
     }
     drainSoon();
   }

@@ -74,10 +74,9 @@ public record DiskUse(ObjectCache objects, AttachableDisk disk) {
   public String volumeOf(Tree pod) {
     return volumes().stream()
         .max(
-            Comparator.comparing(
-                volume ->
-                    volume.text("spec.claimRef.namespace").equals(pod.namespace())
-                        && Pods.claims(pod).contains(volume.text("spec.claimRef.name"))))
+            Comparator.comparing(volume ->
+                volume.text("spec.claimRef.namespace").equals(pod.namespace())
+                    && Pods.claims(pod).contains(volume.text("spec.claimRef.name"))))
         .map(Tree::name)
         .orElseThrow();
   }
@@ -91,11 +90,10 @@ public record DiskUse(ObjectCache objects, AttachableDisk disk) {
   public long attachNanos() {
     Stream<Tree> classes =
         volumes().stream()
-            .flatMap(
-                volume ->
-                    objects
-                        .find(ApiKind.STORAGE_CLASS, "", volume.text("spec.storageClassName"))
-                        .stream());
+            .flatMap(volume ->
+                objects
+                    .find(ApiKind.STORAGE_CLASS, "", volume.text("spec.storageClassName"))
+                    .stream());
     return Stream.of(volumes().stream(), classes, Stream.of(driver()))
         .flatMap(Function.identity())
         .flatMap(one -> SimAnnotations.attachNanos(one).stream())
@@ -107,15 +105,13 @@ public record DiskUse(ObjectCache objects, AttachableDisk disk) {
   public Map<String, List<Tree>> podsByNode() {
     return volumes().stream()
         .filter(volume -> needsAttaching())
-        .flatMap(
-            volume ->
-                objects
-                    .find(ApiKind.CLAIM, VolumeMatching.claimKey(volume))
-                    .filter(
-                        claim ->
-                            claim.text("spec.volumeName").equals(volume.name())
-                                && claim.text("status.phase").equals("Bound"))
-                    .stream())
+        .flatMap(volume ->
+            objects
+                .find(ApiKind.CLAIM, VolumeMatching.claimKey(volume))
+                .filter(claim ->
+                    claim.text("spec.volumeName").equals(volume.name())
+                        && claim.text("status.phase").equals("Bound"))
+                .stream())
         .flatMap(claim -> objects.withStorage(ApiKind.POD, claim.key()).stream())
         .filter(AttachableDisk::areNeededBy)
         .sorted(Comparator.comparing(pod -> pod.text("metadata.creationTimestamp")))
@@ -136,9 +132,8 @@ public record DiskUse(ObjectCache objects, AttachableDisk disk) {
     Stream.concat(
             listingNodes().stream().map(Tree::name),
             volumes().stream()
-                .flatMap(
-                    volume ->
-                        objects.withStorage(ApiKind.VOLUME_ATTACHMENT, volume.name()).stream())
+                .flatMap(volume ->
+                    objects.withStorage(ApiKind.VOLUME_ATTACHMENT, volume.name()).stream())
                 .map(one -> one.text("spec.nodeName")))
         .distinct()
         .forEach(node -> attachment(node).ifPresent(one -> attachments.put(node, one)));

@@ -35,13 +35,12 @@ public final class PodRemoval {
             ApiRequest.patch(ApiKind.POD, pod, Tree.of("status", status))
                 .with("patchType", "strategic")
                 .at("status"))
-        .then(
-            result -> {
-              if (!result.succeeded()) {
-                return ended.apply(result);
-              }
-              plan.send(deletion).then(ended);
-              return Optional.empty();
-            });
+        .then(result -> {
+          if (!result.succeeded()) {
+            return ended.apply(result);
+          }
+          plan.send(deletion).then(ended);
+          return Optional.empty();
+        });
   }
 }

@@ -34,10 +34,8 @@ public final class SyncPlan {
 
     /** Sets the event that follows if the request succeeds. */
     public void reports(Tree object, String reason, String message) {
-      then(
-          result ->
-              Optional.of(Notice.normal(object, reason, message))
-                  .filter(notice -> result.succeeded()));
+      then(result ->
+          Optional.of(Notice.normal(object, reason, message)).filter(notice -> result.succeeded()));
     }
 
     /** Sets the function that receives the result, and returns the event about it. */
@@ -47,11 +45,10 @@ public final class SyncPlan {
 
     /** Sets a function that receives the result, and may plan further requests of this sync. */
     public void next(Consumer<ApiResult> function) {
-      then(
-          result -> {
-            function.accept(result);
-            return Optional.empty();
-          });
+      then(result -> {
+        function.accept(result);
+        return Optional.empty();
+      });
     }
 
     /** Adds a receiver of the result that has no part in the decisions, such as a check. */

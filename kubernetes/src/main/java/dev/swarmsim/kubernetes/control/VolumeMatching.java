@@ -79,14 +79,12 @@ public final class VolumeMatching {
     return Pods.claims(pod).stream()
         .flatMap(name -> objects.find(ApiKind.CLAIM, pod.namespace(), name).stream())
         .filter(claim -> !claim.has("spec.volumeName"))
-        .filter(
-            claim ->
-                objects.all(ApiKind.VOLUME).stream()
-                    .anyMatch(
-                        volume ->
-                            volume.isDeleting()
-                                && volume.text("status.phase").equals("Bound")
-                                && isFor(volume, claim)))
+        .filter(claim ->
+            objects.all(ApiKind.VOLUME).stream()
+                .anyMatch(volume ->
+                    volume.isDeleting()
+                        && volume.text("status.phase").equals("Bound")
+                        && isFor(volume, claim)))
         .findFirst();
   }
 
@@ -141,12 +139,11 @@ public final class VolumeMatching {
   /** Returns a volume that is reserved for a claim and can serve it. Its class does not matter. */
   public Optional<Tree> reserved(Tree claim) {
     return referringTo(claim.key())
-        .filter(
-            volume ->
-                isFor(volume, claim)
-                    && !volume.isDeleting()
-                    && size(volume).compareTo(requested(claim)) >= 0
-                    && !differs(volume, claim, "spec.volumeMode"))
+        .filter(volume ->
+            isFor(volume, claim)
+                && !volume.isDeleting()
+                && size(volume).compareTo(requested(claim)) >= 0
+                && !differs(volume, claim, "spec.volumeMode"))
         .findFirst();
   }
 
@@ -174,11 +171,10 @@ public final class VolumeMatching {
     Selector selector =
         claim.has("spec.selector") ? Selector.at(claim, "spec.selector") : Selector.EVERYTHING;
     return referringTo(FREE)
-        .filter(
-            volume ->
-                volume.text("status.phase").equals("Available")
-                    && selector.matches(volume.labels())
-                    && mismatch(volume, claim).isEmpty())
+        .filter(volume ->
+            volume.text("status.phase").equals("Available")
+                && selector.matches(volume.labels())
+                && mismatch(volume, claim).isEmpty())
         .sorted(Comparator.comparing(VolumeMatching::size));
   }
 
@@ -196,15 +192,14 @@ public final class VolumeMatching {
             .with("spec.claimRef", reference(claim));
     put(volume.name(), reserved);
     plan.send(ApiRequest.update(ApiKind.VOLUME, reserved))
-        .next(
-            result -> {
-              if (!result.succeeded()) {
-                put(
-                    volume.name(),
-                    plan.objects().find(ApiKind.VOLUME, volume.key()).orElse(Tree.EMPTY));
-                failed.run();
-              }
-            });
+        .next(result -> {
+          if (!result.succeeded()) {
+            put(
+                volume.name(),
+                plan.objects().find(ApiKind.VOLUME, volume.key()).orElse(Tree.EMPTY));
+            failed.run();
+          }
+        });
   }
 
   /** Returns the reference by which a volume names its claim. */

@@ -65,10 +65,9 @@ final class AssumedAttacher implements Controller {
     if (key.startsWith("/")) {
       objects
           .find(ApiKind.VOLUME, key)
-          .filter(
-              volume ->
-                  volume.isDeleting()
-                      && objects.withStorage(ApiKind.VOLUME_ATTACHMENT, volume.name()).isEmpty())
+          .filter(volume ->
+              volume.isDeleting()
+                  && objects.withStorage(ApiKind.VOLUME_ATTACHMENT, volume.name()).isEmpty())
           .ifPresent(volume -> release(ApiKind.VOLUME, volume, plan));
       return;
     }

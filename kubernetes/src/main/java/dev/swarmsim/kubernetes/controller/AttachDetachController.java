@@ -197,16 +197,15 @@ final class AttachDetachController implements Controller {
         return;
       }
       plan.send(ApiRequest.updateStatus(ApiKind.NODE, changed))
-          .next(
-              result -> {
-                if (result.succeeded()) {
-                  next.run();
-                } else if (result.code() == 409) {
-                  // All disks of a node compete for its status, so a growing back-off would starve
-                  // some.
-                  plan.againAfter(PERIOD_NANOS);
-                }
-              });
+          .next(result -> {
+            if (result.succeeded()) {
+              next.run();
+            } else if (result.code() == 409) {
+              // All disks of a node compete for its status, so a growing back-off would starve
+              // some.
+              plan.againAfter(PERIOD_NANOS);
+            }
+          });
     }
 
     private void attach() {

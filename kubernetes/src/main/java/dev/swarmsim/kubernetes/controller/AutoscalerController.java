@@ -121,14 +121,13 @@ final class AutoscalerController implements Controller {
       state.history.begin(current, plan.monotonicNanos());
       scaler = scaler.with("status.currentReplicas", current).without("status.currentMetrics");
       desired(scale, current)
-          .ifPresent(
-              desired -> {
-                if (desired == current) {
-                  scaler = scaler.with("status.desiredReplicas", desired);
-                } else {
-                  rescale(scale, desired);
-                }
-              });
+          .ifPresent(desired -> {
+            if (desired == current) {
+              scaler = scaler.with("status.desiredReplicas", desired);
+            } else {
+              rescale(scale, desired);
+            }
+          });
     }
 
     private Optional<Long> desired(Tree scale, long current) {
@@ -162,18 +161,17 @@ final class AutoscalerController implements Controller {
                   "scale",
                   scale.with("spec.replicas", desired),
                   target.options()))
-          .then(
-              result -> {
-                if (result.code() == 409) {
-                  // The cached target was stale, so the retry decides again.
-                  state.dueNanos = OptionalLong.of(plan.monotonicNanos());
-                  return Optional.empty();
-                }
-                Notice notice = rescaled(result, desired);
-                state.status = scaler.tree("status");
-                plan.againAfter(0);
-                return Optional.of(notice);
-              });
+          .then(result -> {
+            if (result.code() == 409) {
+              // The cached target was stale, so the retry decides again.
+              state.dueNanos = OptionalLong.of(plan.monotonicNanos());
+              return Optional.empty();
+            }
+            Notice notice = rescaled(result, desired);
+            state.status = scaler.tree("status");
+            plan.againAfter(0);
+            return Optional.of(notice);
+          });
     }
 
     private Notice rescaled(ApiResult result, long desired) {
@@ -221,11 +219,8 @@ final class AutoscalerController implements Controller {
       plan.examined(pods.size());
       List<String> scalers =
           plan.objects().in(ApiKind.AUTOSCALER, scaler.namespace()).stream()
-              .filter(
-                  one ->
-                      pods.stream()
-                          .map(Tree::labels)
-                          .anyMatch(states.of(one, plan).selector::matches))
+              .filter(one ->
+                  pods.stream().map(Tree::labels).anyMatch(states.of(one, plan).selector::matches))
               .map(Tree::key)
               .toList();
       return scalers.size() > 1

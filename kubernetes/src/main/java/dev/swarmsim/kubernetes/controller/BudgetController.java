@@ -48,9 +48,8 @@ final class BudgetController implements Controller {
     } else if (change.before().isEmpty() && change.kind().has("scale")) {
       // The cache may get a controller later than its pods.
       change.objects().in(ApiKind.BUDGET, object.namespace()).stream()
-          .filter(
-              budget ->
-                  Conditions.find(budget, "DisruptionAllowed").text("reason").equals("SyncFailed"))
+          .filter(budget ->
+              Conditions.find(budget, "DisruptionAllowed").text("reason").equals("SyncFailed"))
           .map(Tree::key)
           .forEach(enqueue);
     }
@@ -67,10 +66,9 @@ final class BudgetController implements Controller {
     if (key.startsWith(POD_KEY)) {
       plan.objects()
           .find(ApiKind.POD, key.substring(POD_KEY.length()))
-          .filter(
-              pod ->
-                  isSpared(pod)
-                      && isOverdue(Conditions.find(pod, TARGET).text("lastTransitionTime"), plan))
+          .filter(pod ->
+              isSpared(pod)
+                  && isOverdue(Conditions.find(pod, TARGET).text("lastTransitionTime"), plan))
           .map(
               pod -> Pods.withCondition(pod, Conditions.of(TARGET, false, "", ""), plan.nowNanos()))
           .ifPresent(pod -> plan.send(ApiRequest.updateStatus(ApiKind.POD, pod)));

@@ -74,10 +74,8 @@ record BudgetPods(long count, String error) {
   private static String whyNot(Tree pod) {
     return ApiKind.of(Owners.controller(pod))
         .filter(kind -> !kind.has("scale"))
-        .map(
-            kind ->
-                kind.resource().qualified(kind.plural())
-                    + " does not implement the scale subresource")
+        .map(kind ->
+            kind.resource().qualified(kind.plural()) + " does not implement the scale subresource")
         .orElse("found no controllers for pod \"" + pod.name() + "\"");
   }
 

@@ -51,15 +51,14 @@ final class CronJobController implements Controller {
   public void sync(String key, SyncPlan plan) {
     plan.objects()
         .find(ApiKind.CRON_JOB, key)
-        .ifPresent(
-            cron -> {
-              var round = new Round(cron, results.of(cron, plan), plan);
-              round.run();
-              plan.setStatus(
-                  ApiKind.CRON_JOB,
-                  cron,
-                  round.cron.with("status.active", List.copyOf(round.active.values())));
-            });
+        .ifPresent(cron -> {
+          var round = new Round(cron, results.of(cron, plan), plan);
+          round.run();
+          plan.setStatus(
+              ApiKind.CRON_JOB,
+              cron,
+              round.cron.with("status.active", List.copyOf(round.active.values())));
+        });
   }
 
   /** One sync, which changes its copy of the status. */
@@ -148,15 +147,14 @@ final class CronJobController implements Controller {
     private void lookUp(Tree reference) {
       String name = reference.text("name");
       plan.send(ApiRequest.get(ApiKind.JOB, cron.namespace(), name))
-          .then(
-              result -> {
-                if (result.code() != 404) {
-                  return Optional.empty();
-                }
-                gone(reference);
-                return Optional.of(
-                    Notice.normal(cron, "MissingJob", "Active job went missing: " + name));
-              });
+          .then(result -> {
+            if (result.code() != 404) {
+              return Optional.empty();
+            }
+            gone(reference);
+            return Optional.of(
+                Notice.normal(cron, "MissingJob", "Active job went missing: " + name));
+          });
     }
 
     private void gone(Tree reference) {
@@ -193,20 +191,18 @@ final class CronJobController implements Controller {
                   CronTimes.local(cron, dueNanos))
               .put("spec", template.get("spec"));
       plan.send(ApiRequest.create(ApiKind.JOB, Owners.controlledBy(job, cron)))
-          .then(
-              result -> {
-                if (result.succeeded()) {
-                  results.started = result.body();
-                  results.startedForNanos = dueNanos;
-                  plan.againAfter(0);
-                  return Optional.of(
-                      Notice.normal(cron, "SuccessfulCreate", "Created job " + job.name()));
-                }
-                return Optional.of(
-                        Notice.warning(
-                            cron, "FailedCreate", "Error creating job: " + result.message()))
-                    .filter(unused -> result.code() != 409 && !Dependents.isTooLate(result));
-              });
+          .then(result -> {
+            if (result.succeeded()) {
+              results.started = result.body();
+              results.startedForNanos = dueNanos;
+              plan.againAfter(0);
+              return Optional.of(
+                  Notice.normal(cron, "SuccessfulCreate", "Created job " + job.name()));
+            }
+            return Optional.of(
+                    Notice.warning(cron, "FailedCreate", "Error creating job: " + result.message()))
+                .filter(unused -> result.code() != 409 && !Dependents.isTooLate(result));
+          });
     }
 
     private void prune(List<Tree> jobs, String condition, String limit) {
@@ -227,15 +223,14 @@ final class CronJobController implements Controller {
           ApiKind.JOB.named(cron.namespace(), name).with("metadata.uid", reference.text("uid"));
       plan.send(
               ApiRequest.delete(ApiKind.JOB, job).withBodyField("propagationPolicy", "Background"))
-          .then(
-              result -> {
-                if (!result.succeeded()) {
-                  return Optional.of(
-                      Notice.warning(cron, "FailedDelete", "Deleted job: " + result.message()));
-                }
-                gone(reference);
-                return Optional.of(Notice.normal(cron, "SuccessfulDelete", "Deleted job " + name));
-              });
+          .then(result -> {
+            if (!result.succeeded()) {
+              return Optional.of(
+                  Notice.warning(cron, "FailedDelete", "Deleted job: " + result.message()));
+            }
+            gone(reference);
+            return Optional.of(Notice.normal(cron, "SuccessfulDelete", "Deleted job " + name));
+          });
     }
   }
 }

@@ -36,12 +36,11 @@ final class DaemonSetController implements Controller {
       change
           .objects()
           .byKey(ApiKind.DAEMON_SET)
-          .forEach(
-              (key, set) -> {
-                if (change.after().isEmpty() || needsSync(set, change.after(), change.objects())) {
-                  enqueue.accept(key);
-                }
-              });
+          .forEach((key, set) -> {
+            if (change.after().isEmpty() || needsSync(set, change.after(), change.objects())) {
+              enqueue.accept(key);
+            }
+          });
     }
   }
 
@@ -62,16 +61,12 @@ final class DaemonSetController implements Controller {
     plan.objects()
         .find(ApiKind.DAEMON_SET, key)
         .filter(set -> !set.isDeleting())
-        .ifPresent(
-            set ->
-                revisions
-                    .claim(set, plan)
-                    .flatMap(owned -> TemplateHistory.of(ApiKind.DAEMON_SET, set, owned, plan))
-                    .ifPresent(
-                        history ->
-                            daemons
-                                .claim(set, plan)
-                                .ifPresent(pods -> sync(set, history, pods, plan))));
+        .ifPresent(set ->
+            revisions
+                .claim(set, plan)
+                .flatMap(owned -> TemplateHistory.of(ApiKind.DAEMON_SET, set, owned, plan))
+                .ifPresent(history ->
+                    daemons.claim(set, plan).ifPresent(pods -> sync(set, history, pods, plan))));
   }
 
   private void sync(Tree set, TemplateHistory history, List<Tree> pods, SyncPlan plan) {

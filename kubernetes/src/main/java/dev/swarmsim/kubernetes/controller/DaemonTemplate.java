@@ -83,13 +83,12 @@ record DaemonTemplate(Tree set, Tree template) {
         .sorted(
             Comparator.comparing((Tree pod) -> Pods.node(pod).isEmpty())
                 .thenComparing(Dependents.byAge()))
-        .forEach(
-            pod ->
-                byNode
-                    .computeIfAbsent(
-                        pod.text("spec.nodeName", Nodes.pinned(pod.tree("spec"))),
-                        node -> new ArrayList<>())
-                    .add(pod));
+        .forEach(pod ->
+            byNode
+                .computeIfAbsent(
+                    pod.text("spec.nodeName", Nodes.pinned(pod.tree("spec"))),
+                    node -> new ArrayList<>())
+                .add(pod));
     byNode.remove("");
     var places = new ArrayList<Place>();
     for (Tree node : objects.all(ApiKind.NODE)) {

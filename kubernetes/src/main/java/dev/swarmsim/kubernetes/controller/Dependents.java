@@ -58,18 +58,17 @@ final class Dependents {
 
   static void delete(Tree owner, Tree pod, SyncPlan plan, Consumer<String> failed) {
     plan.send(ApiRequest.delete(ApiKind.POD, pod))
-        .then(
-            result -> {
-              if (result.succeeded()) {
-                return Optional.of(
-                    Notice.normal(owner, "SuccessfulDelete", "Deleted pod: " + pod.name()));
-              } else if (result.code() == 404) {
-                return Optional.empty();
-              }
-              failed.accept("unable to delete pods: " + result.message());
-              return Optional.of(
-                  Notice.warning(owner, "FailedDelete", "Error deleting: " + result.message()));
-            });
+        .then(result -> {
+          if (result.succeeded()) {
+            return Optional.of(
+                Notice.normal(owner, "SuccessfulDelete", "Deleted pod: " + pod.name()));
+          } else if (result.code() == 404) {
+            return Optional.empty();
+          }
+          failed.accept("unable to delete pods: " + result.message());
+          return Optional.of(
+              Notice.warning(owner, "FailedDelete", "Error deleting: " + result.message()));
+        });
   }
 
   /**
@@ -108,10 +107,9 @@ final class Dependents {
   /** Returns the statuses of a pod's sidecars. */
   static Stream<Tree> sidecarStatuses(Tree pod) {
     return pod.trees("status.initContainerStatuses").stream()
-        .filter(
-            status ->
-                pod.trees("spec.initContainers").stream()
-                    .filter(Pods::isSidecar)
-                    .anyMatch(sidecar -> sidecar.text("name").equals(status.text("name"))));
+        .filter(status ->
+            pod.trees("spec.initContainers").stream()
+                .filter(Pods::isSidecar)
+                .anyMatch(sidecar -> sidecar.text("name").equals(status.text("name"))));
   }
 }

@@ -66,12 +66,11 @@ final class DeploymentController implements Controller {
   public void sync(String key, SyncPlan plan) {
     plan.objects()
         .find(ApiKind.DEPLOYMENT, key)
-        .ifPresent(
-            deployment ->
-                ownership
-                    .claim(deployment, plan)
-                    .map(sets -> sets.stream().sorted(Dependents.byAge()).toList())
-                    .ifPresent(sets -> sync(deployment, sets, plan)));
+        .ifPresent(deployment ->
+            ownership
+                .claim(deployment, plan)
+                .map(sets -> sets.stream().sorted(Dependents.byAge()).toList())
+                .ifPresent(sets -> sync(deployment, sets, plan)));
   }
 
   private void sync(Tree deployment, List<Tree> sets, SyncPlan plan) {
@@ -161,25 +160,23 @@ final class DeploymentController implements Controller {
     }
     Tree sized = rollout.initial(set);
     plan.send(ApiRequest.create(ApiKind.REPLICA_SET, sized))
-        .then(
-            result -> {
-              if (result.succeeded()) {
-                creation.condition =
-                    DeploymentStatus.progressing(
-                        "True",
-                        "NewReplicaSetCreated",
-                        "Created new replica set \"" + set.name() + "\"");
-                return rollout.scaled(set, sized);
-              } else if (result.code() == 409 || Dependents.isTooLate(result)) {
-                return Optional.empty();
-              }
-              String reason = "ReplicaSetCreateError";
-              String message =
-                  "Failed to create new replica set \"%s\": %s"
-                      .formatted(set.name(), result.message());
-              creation.condition = DeploymentStatus.progressing("False", reason, message);
-              return Optional.of(Notice.warning(deployment, reason, message));
-            });
+        .then(result -> {
+          if (result.succeeded()) {
+            creation.condition =
+                DeploymentStatus.progressing(
+                    "True",
+                    "NewReplicaSetCreated",
+                    "Created new replica set \"" + set.name() + "\"");
+            return rollout.scaled(set, sized);
+          } else if (result.code() == 409 || Dependents.isTooLate(result)) {
+            return Optional.empty();
+          }
+          String reason = "ReplicaSetCreateError";
+          String message =
+              "Failed to create new replica set \"%s\": %s".formatted(set.name(), result.message());
+          creation.condition = DeploymentStatus.progressing("False", reason, message);
+          return Optional.of(Notice.warning(deployment, reason, message));
+        });
   }
 
   private static Tree newSet(Tree deployment, long collisions) {

@@ -48,9 +48,8 @@ record DeploymentStatus(Tree old, Tree newest, List<Tree> sets, SyncPlan plan) {
 
   static boolean isComplete(Tree deployment) {
     return Stream.of("replicas", "updatedReplicas", "availableReplicas")
-            .allMatch(
-                count ->
-                    deployment.tree("status").number(count) == deployment.number("spec.replicas"))
+            .allMatch(count ->
+                deployment.tree("status").number(count) == deployment.number("spec.replicas"))
         && deployment.number("status.observedGeneration")
             == deployment.number("metadata.generation");
   }

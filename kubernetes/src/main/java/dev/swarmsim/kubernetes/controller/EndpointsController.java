@@ -80,12 +80,11 @@ final class EndpointsController implements Controller {
       byPods.put(pods, List.of());
     }
     return byPods.entrySet().stream()
-        .map(
-            group ->
-                Tree.of(
-                    "ports", group.getValue(),
-                    "addresses", addresses(service, group.getKey(), true),
-                    "notReadyAddresses", addresses(service, group.getKey(), false)))
+        .map(group ->
+            Tree.of(
+                "ports", group.getValue(),
+                "addresses", addresses(service, group.getKey(), true),
+                "notReadyAddresses", addresses(service, group.getKey(), false)))
         .toList();
   }
 

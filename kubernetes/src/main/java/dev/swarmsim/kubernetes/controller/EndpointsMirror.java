@@ -41,16 +41,15 @@ final class EndpointsMirror implements Controller {
   public void sync(String key, SyncPlan plan) {
     plan.objects()
         .find(ApiKind.ENDPOINTS, key)
-        .ifPresent(
-            endpoints -> {
-              boolean mirrored =
-                  isMirrored(key, plan.objects())
-                      && !endpoints
-                          .labels()
-                          .value("endpointslice.kubernetes.io/skip-mirror")
-                          .equals("true");
-              slices.write(endpoints, mirrored ? byPorts(endpoints) : Map.of(), plan);
-            });
+        .ifPresent(endpoints -> {
+          boolean mirrored =
+              isMirrored(key, plan.objects())
+                  && !endpoints
+                      .labels()
+                      .value("endpointslice.kubernetes.io/skip-mirror")
+                      .equals("true");
+          slices.write(endpoints, mirrored ? byPorts(endpoints) : Map.of(), plan);
+        });
   }
 
   private static Map<List<Tree>, List<Tree>> byPorts(Tree endpoints) {

@@ -70,11 +70,10 @@ final class GarbageCollector implements Controller {
     }
     for (Tree reference : change.before().trees(Owners.PATH)) {
       lookup(reference, change.before(), change.objects())
-          .ifPresent(
-              read ->
-                  cached(read, reference, change.objects())
-                      .filter(Tree::isDeleting)
-                      .ifPresent(owner -> enqueue.accept(key(read.kind(), owner))));
+          .ifPresent(read ->
+              cached(read, reference, change.objects())
+                  .filter(Tree::isDeleting)
+                  .ifPresent(owner -> enqueue.accept(key(read.kind(), owner))));
     }
   }
 
@@ -101,10 +100,8 @@ final class GarbageCollector implements Controller {
 
   private static List<Dependent> dependents(Tree owner, ObjectCache objects) {
     return ControllerTable.KINDS.stream()
-        .flatMap(
-            kind ->
-                objects.ownedBy(kind, owner.uid()).stream()
-                    .map(object -> new Dependent(kind, object)))
+        .flatMap(kind ->
+            objects.ownedBy(kind, owner.uid()).stream().map(object -> new Dependent(kind, object)))
         .toList();
   }
 
@@ -113,17 +110,15 @@ final class GarbageCollector implements Controller {
     Optional<ApiKind> builtIn = ApiKind.of(reference).filter(known -> known != ApiKind.EVENT);
     return builtIn
         .map(ApiKind::isNamespaced)
-        .or(
-            () ->
-                CustomType.definitionOf(reference, objects)
-                    .map(definition -> definition.text("spec.scope").equals("Namespaced")))
+        .or(() ->
+            CustomType.definitionOf(reference, objects)
+                .map(definition -> definition.text("spec.scope").equals("Namespaced")))
         .filter(namespaced -> !namespaced || !object.namespace().isEmpty())
-        .map(
-            namespaced ->
-                ApiRequest.get(
-                    builtIn.orElse(ApiKind.CUSTOM),
-                    namespaced ? object.namespace() : "",
-                    reference.text("name")))
+        .map(namespaced ->
+            ApiRequest.get(
+                builtIn.orElse(ApiKind.CUSTOM),
+                namespaced ? object.namespace() : "",
+                reference.text("name")))
         .map(read -> builtIn.isPresent() ? read : read.forTypeOf(reference));
   }
 
@@ -138,14 +133,13 @@ final class GarbageCollector implements Controller {
     ApiKind kind = ApiKind.valueOf(key.substring(0, key.indexOf(' ')));
     plan.objects()
         .find(kind, key.substring(key.indexOf(' ') + 1))
-        .ifPresent(
-            object -> {
-              if (object.isDeleting()) {
-                finalize(kind, object, plan);
-              } else {
-                collect(kind, object, plan);
-              }
-            });
+        .ifPresent(object -> {
+          if (object.isDeleting()) {
+            finalize(kind, object, plan);
+          } else {
+            collect(kind, object, plan);
+          }
+        });
   }
 
   private void collect(ApiKind kind, Tree object, SyncPlan plan) {
@@ -176,14 +170,13 @@ final class GarbageCollector implements Controller {
 
   private void confirm(ApiRequest read, Tree reference, SyncPlan plan) {
     plan.send(read)
-        .next(
-            result -> {
-              boolean gone = LiveReads.isGone(result, reference.text("uid"));
-              if (gone) {
-                markAbsent(read.namespace(), reference);
-              }
-              plan.againAfter(gone ? 0 : LiveReads.RETRY_NANOS);
-            });
+        .next(result -> {
+          boolean gone = LiveReads.isGone(result, reference.text("uid"));
+          if (gone) {
+            markAbsent(read.namespace(), reference);
+          }
+          plan.againAfter(gone ? 0 : LiveReads.RETRY_NANOS);
+        });
   }
 
   /**
@@ -222,16 +215,13 @@ final class GarbageCollector implements Controller {
     plan.examined(dependents.size());
     boolean orphans = waitsFor(owner, Deletions.ORPHAN);
     if (orphans) {
-      dependents.forEach(
-          one ->
-              plan.send(ApiRequest.update(one.kind(), Owners.released(one.object(), owner.uid()))));
+      dependents.forEach(one ->
+          plan.send(ApiRequest.update(one.kind(), Owners.released(one.object(), owner.uid()))));
     }
     if (dependents.stream()
         .flatMap(one -> one.object().trees(Owners.PATH).stream())
-        .noneMatch(
-            one ->
-                one.text("uid").equals(owner.uid())
-                    && (orphans || one.flag("blockOwnerDeletion")))) {
+        .noneMatch(one ->
+            one.text("uid").equals(owner.uid()) && (orphans || one.flag("blockOwnerDeletion")))) {
       plan.send(
           ApiRequest.update(
               kind,

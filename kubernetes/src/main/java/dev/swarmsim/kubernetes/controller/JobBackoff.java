@@ -33,11 +33,10 @@ final class JobBackoff {
     ended.stream()
         .filter(pod -> !recorded.contains(pod.uid()))
         .sorted(Comparator.comparingLong(JobBackoff::endNanos).thenComparing(JobTally::isSucceeded))
-        .forEach(
-            pod -> {
-              failures = JobTally.isSucceeded(pod) ? 0 : failures + 1;
-              lastFailureNanos = endNanos(pod);
-            });
+        .forEach(pod -> {
+          failures = JobTally.isSucceeded(pod) ? 0 : failures + 1;
+          lastFailureNanos = endNanos(pod);
+        });
     recorded = ended.stream().map(Tree::uid).collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -73,14 +73,13 @@ final class JobController implements Controller {
     plan.objects()
         .find(ApiKind.JOB, key)
         .filter(job -> !job.isDeleting())
-        .ifPresent(
-            job -> {
-              if (isFinished(job)) {
-                expire(job, plan);
-              } else if (isManaged(job)) {
-                ownership.claim(job, plan).ifPresent(pods -> run(job, pods, plan));
-              }
-            });
+        .ifPresent(job -> {
+          if (isFinished(job)) {
+            expire(job, plan);
+          } else if (isManaged(job)) {
+            ownership.claim(job, plan).ifPresent(pods -> run(job, pods, plan));
+          }
+        });
   }
 
   /**

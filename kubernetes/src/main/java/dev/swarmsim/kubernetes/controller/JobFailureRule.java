@@ -56,13 +56,11 @@ record JobFailureRule(String action, String message) {
 
   private static Optional<String> condition(List<Tree> patterns, Tree pod) {
     return pod.trees("status.conditions").stream()
-        .filter(
-            condition ->
-                patterns.stream()
-                    .anyMatch(
-                        one ->
-                            one.text("type").equals(condition.text("type"))
-                                && one.text("status", "True").equals(condition.text("status"))))
+        .filter(condition ->
+            patterns.stream()
+                .anyMatch(one ->
+                    one.text("type").equals(condition.text("type"))
+                        && one.text("status", "True").equals(condition.text("status"))))
         .map(condition -> "Pod %s has condition %s".formatted(pod.key(), condition.text("type")))
         .findFirst();
   }

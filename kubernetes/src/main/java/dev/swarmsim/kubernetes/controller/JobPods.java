@@ -111,9 +111,8 @@ record JobPods(Tree job, List<Tree> pods, JobTally tally, SyncPlan plan) {
             index -> index < JobIndexes.end(job),
             index -> taken.nextClearBit(index + 1))
         .limit(count)
-        .filter(
-            index ->
-                tally.retried(index).isEmpty() || isDue(JobBackoff.dueNanos(tally.retried(index))))
+        .filter(index ->
+            tally.retried(index).isEmpty() || isDue(JobBackoff.dueNanos(tally.retried(index))))
         .mapToObj(index -> indexed(pod, index))
         .toList();
   }

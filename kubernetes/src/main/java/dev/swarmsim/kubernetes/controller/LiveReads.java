@@ -29,19 +29,18 @@ final class LiveReads {
     var open = new ArrayList<>(reads);
     for (ApiRequest read : reads) {
       plan.send(read)
-          .next(
-              result -> {
-                boolean none =
-                    result.code() == 404
-                        || (result.succeeded()
-                            && read.verb() == ApiRequest.Verb.LIST
-                            && result.body().trees("items").isEmpty());
-                if (!none) {
-                  plan.againAfter(RETRY_NANOS);
-                } else if (open.remove(read) && open.isEmpty()) {
-                  action.run();
-                }
-              });
+          .next(result -> {
+            boolean none =
+                result.code() == 404
+                    || (result.succeeded()
+                        && read.verb() == ApiRequest.Verb.LIST
+                        && result.body().trees("items").isEmpty());
+            if (!none) {
+              plan.againAfter(RETRY_NANOS);
+            } else if (open.remove(read) && open.isEmpty()) {
+              action.run();
+            }
+          });
     }
   }
 

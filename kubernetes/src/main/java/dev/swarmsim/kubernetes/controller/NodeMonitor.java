@@ -109,12 +109,11 @@ final class NodeMonitor implements Controller {
     nodes.forEach(
         node -> zones.computeIfAbsent(Nodes.zone(node), zone -> new ArrayList<>()).add(node));
     paces.keySet().retainAll(zones.keySet());
-    zones.forEach(
-        (zone, members) -> {
-          Pace pace = paces.computeIfAbsent(zone, unused -> new Pace());
-          pace.set(allLost ? NEVER : intervalNanos(members), plan.monotonicNanos());
-          members.forEach(node -> taint(node, pace, plan));
-        });
+    zones.forEach((zone, members) -> {
+      Pace pace = paces.computeIfAbsent(zone, unused -> new Pace());
+      pace.set(allLost ? NEVER : intervalNanos(members), plan.monotonicNanos());
+      members.forEach(node -> taint(node, pace, plan));
+    });
   }
 
   private boolean isFallingSilent(Tree node, long nowNanos) {

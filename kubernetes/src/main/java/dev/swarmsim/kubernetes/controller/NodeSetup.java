@@ -106,10 +106,9 @@ final class NodeSetup implements Controller {
                         pod,
                         Conditions.find(pod, "Ready").put("status", "False"),
                         plan.nowNanos())))
-            .then(
-                result ->
-                    Optional.of(Notice.warning(pod, "NodeNotReady", "Node is not ready"))
-                        .filter(notice -> result.succeeded()));
+            .then(result ->
+                Optional.of(Notice.warning(pod, "NodeNotReady", "Node is not ready"))
+                    .filter(notice -> result.succeeded()));
       }
     }
   }

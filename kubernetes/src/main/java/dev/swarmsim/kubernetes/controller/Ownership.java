@@ -75,14 +75,13 @@ final class Ownership {
     known.forEach(one -> plan.send(ApiRequest.update(kind, adopted(one, owner))));
     if (known.size() < orphans.size()) {
       plan.send(ApiRequest.get(ownerKind, owner.namespace(), owner.name()))
-          .then(
-              result -> {
-                if (result.body().uid().equals(owner.uid()) && !result.body().isDeleting()) {
-                  known.addAll(orphans);
-                  plan.againAfter(0);
-                }
-                return Optional.empty();
-              });
+          .then(result -> {
+            if (result.body().uid().equals(owner.uid()) && !result.body().isDeleting()) {
+              known.addAll(orphans);
+              plan.againAfter(0);
+            }
+            return Optional.empty();
+          });
     }
   }
 

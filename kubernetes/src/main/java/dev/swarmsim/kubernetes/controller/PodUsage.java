@@ -43,17 +43,13 @@ public final class PodUsage {
     long load =
         SimAnnotations.load(pod, key)
             .map(Quantity::millis)
-            .or(
-                () ->
-                    SimAnnotations.load(workload, key)
-                        .filter(total -> serves(pod))
-                        .map(
-                            total ->
-                                total.millis()
-                                    / Math.max(
-                                        1,
-                                        readyPods.computeIfAbsent(
-                                            workload.uid(), this::countReady))))
+            .or(() ->
+                SimAnnotations.load(workload, key)
+                    .filter(total -> serves(pod))
+                    .map(total ->
+                        total.millis()
+                            / Math.max(
+                                1, readyPods.computeIfAbsent(workload.uid(), this::countReady))))
             .orElse(0L);
     long limit =
         Quantity.parse(
@@ -76,15 +72,14 @@ public final class PodUsage {
     Tree reference = Owners.controller(object);
     return ApiKind.of(reference)
         .flatMap(kind -> objects.find(kind, object.namespace(), reference.text("name")))
-        .or(
-            () ->
-                objects.find(
-                    ApiKind.CUSTOM,
-                    object.namespace()
-                        + "/"
-                        + reference.text("name")
-                        + " "
-                        + ApiKind.qualifiedKind(reference)));
+        .or(() ->
+            objects.find(
+                ApiKind.CUSTOM,
+                object.namespace()
+                    + "/"
+                    + reference.text("name")
+                    + " "
+                    + ApiKind.qualifiedKind(reference)));
   }
 
   private long countReady(String uid) {

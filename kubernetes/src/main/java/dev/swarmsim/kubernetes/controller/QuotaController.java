@@ -83,11 +83,10 @@ final class QuotaController implements Controller {
     }
     Tree hard = quota.tree("spec.hard");
     Tree amounts =
-        hard.mapValues(
-            (name, limit) ->
-                isCounted(name, plan.objects())
-                    ? used.getOrDefault(name, Quantity.ZERO).toString()
-                    : null);
+        hard.mapValues((name, limit) ->
+            isCounted(name, plan.objects())
+                ? used.getOrDefault(name, Quantity.ZERO).toString()
+                : null);
     plan.setStatus(
         ApiKind.QUOTA, quota, quota.put("status", Tree.of("hard", hard, "used", amounts)));
   }

@@ -42,11 +42,10 @@ final class ReplicaSetController implements Controller {
   public void sync(String key, SyncPlan plan) {
     plan.objects()
         .find(kind, key)
-        .ifPresent(
-            set ->
-                ownership
-                    .claim(set, Pods::isActive, pod -> true, plan)
-                    .ifPresent(pods -> sync(set, pods, plan)));
+        .ifPresent(set ->
+            ownership
+                .claim(set, Pods::isActive, pod -> true, plan)
+                .ifPresent(pods -> sync(set, pods, plan)));
   }
 
   private void sync(Tree set, List<Tree> pods, SyncPlan plan) {

@@ -33,14 +33,12 @@ final class RoleAggregation implements Controller {
     plan.objects()
         .find(ApiKind.CLUSTER_ROLE, key)
         .filter(role -> role.has("aggregationRule"))
-        .ifPresent(
-            role -> {
-              List<Tree> rules =
-                  Authorizer.aggregated(role, plan.objects().all(ApiKind.CLUSTER_ROLE));
-              // As sets, or two roles that select each other could reorder their rules for ever.
-              if (!new LinkedHashSet<>(rules).equals(new LinkedHashSet<>(role.trees("rules")))) {
-                plan.send(ApiRequest.update(ApiKind.CLUSTER_ROLE, role.put("rules", rules)));
-              }
-            });
+        .ifPresent(role -> {
+          List<Tree> rules = Authorizer.aggregated(role, plan.objects().all(ApiKind.CLUSTER_ROLE));
+          // As sets, or two roles that select each other could reorder their rules for ever.
+          if (!new LinkedHashSet<>(rules).equals(new LinkedHashSet<>(role.trees("rules")))) {
+            plan.send(ApiRequest.update(ApiKind.CLUSTER_ROLE, role.put("rules", rules)));
+          }
+        });
   }
 }

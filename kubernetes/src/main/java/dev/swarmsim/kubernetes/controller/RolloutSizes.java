@@ -68,10 +68,9 @@ record RolloutSizes(Tree deployment, Tree newest, List<Tree> old, SyncPlan plan)
   /** Returns whether the deployment's replicas have changed since its sets were sized. */
   boolean isRescaled() {
     return active().stream()
-        .anyMatch(
-            set ->
-                set.annotations().get(DESIRED) != null
-                    && Dependents.annotation(set, DESIRED) != size(deployment));
+        .anyMatch(set ->
+            set.annotations().get(DESIRED) != null
+                && Dependents.annotation(set, DESIRED) != size(deployment));
   }
 
   /** Follows a change of the replicas. During a rollout, each set gets its share of it. */
@@ -130,12 +129,11 @@ record RolloutSizes(Tree deployment, Tree newest, List<Tree> old, SyncPlan plan)
     }
     old.stream().filter(set -> size(set) > 0).forEach(set -> scale(set, 0));
     return old.stream()
-        .anyMatch(
-            set ->
-                size(set) > 0
-                    || set.number("status.replicas") > 0
-                    || plan.objects().ownedBy(ApiKind.POD, set.uid()).stream()
-                        .anyMatch(pod -> !Pods.isFinished(pod)));
+        .anyMatch(set ->
+            size(set) > 0
+                || set.number("status.replicas") > 0
+                || plan.objects().ownedBy(ApiKind.POD, set.uid()).stream()
+                    .anyMatch(pod -> !Pods.isFinished(pod)));
   }
 
   private long nextSize() {

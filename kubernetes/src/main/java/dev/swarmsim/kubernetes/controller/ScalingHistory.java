@@ -67,13 +67,11 @@ final class ScalingHistory {
     Tree rules = behavior.tree(up ? "scaleUp" : "scaleDown");
     LongStream steps =
         rules.trees("policies").stream()
-            .mapToLong(
-                policy -> {
-                  long start =
-                      current - since(changes, policy.number("periodSeconds"), nowNanos).sum();
-                  long furthest = furthest(policy, start, up);
-                  return Math.max(0, up ? furthest - current : current - furthest);
-                });
+            .mapToLong(policy -> {
+              long start = current - since(changes, policy.number("periodSeconds"), nowNanos).sum();
+              long furthest = furthest(policy, start, up);
+              return Math.max(0, up ? furthest - current : current - furthest);
+            });
     long step =
         switch (rules.text("selectPolicy")) {
           case "Disabled" -> 0;

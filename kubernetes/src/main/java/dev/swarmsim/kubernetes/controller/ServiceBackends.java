@@ -66,13 +66,12 @@ final class ServiceBackends {
   /** Returns the ports of a pod that those of the service lead to. */
   static List<Tree> ports(Tree service, Tree pod) {
     return service.trees("spec.ports").stream()
-        .map(
-            port ->
-                Tree.of(
-                    "name", port.text("name"),
-                    "protocol", port.get("protocol"),
-                    "appProtocol", port.get("appProtocol"),
-                    "port", Pods.port(pod, port.get("targetPort"), port.text("protocol"))))
+        .map(port ->
+            Tree.of(
+                "name", port.text("name"),
+                "protocol", port.get("protocol"),
+                "appProtocol", port.get("appProtocol"),
+                "port", Pods.port(pod, port.get("targetPort"), port.text("protocol"))))
         .filter(port -> port.number("port") > 0)
         .toList();
   }

@@ -80,12 +80,10 @@ final class SliceWriter {
       }
     }
     var homeless = new ArrayList<Tree>();
-    byPorts.forEach(
-        (ports, endpoints) -> {
-          Tree content =
-              Tree.of("addressType", "IPv4", "ports", ports).with("metadata.labels", labels);
-          homeless.addAll(distribute(content, endpoints, spare, plan));
-        });
+    byPorts.forEach((ports, endpoints) -> {
+      Tree content = Tree.of("addressType", "IPv4", "ports", ports).with("metadata.labels", labels);
+      homeless.addAll(distribute(content, endpoints, spare, plan));
+    });
     for (Tree content : homeless) {
       if (!spare.isEmpty()) {
         update(spare.removeFirst(), content, plan);
@@ -110,12 +108,11 @@ final class SliceWriter {
             .toList();
     List<List<Tree>> kept =
         slices.stream()
-            .map(
-                slice ->
-                    slice.trees("endpoints").stream()
-                        .map(one -> unplaced.remove(identity(one)))
-                        .filter(Objects::nonNull)
-                        .toList())
+            .map(slice ->
+                slice.trees("endpoints").stream()
+                    .map(one -> unplaced.remove(identity(one)))
+                    .filter(Objects::nonNull)
+                    .toList())
             .toList();
     for (int i = 0; i < slices.size(); i++) {
       List<Tree> filled = filled(kept.get(i), unplaced);
@@ -162,14 +159,12 @@ final class SliceWriter {
             ApiRequest.create(
                 ApiKind.ENDPOINT_SLICE,
                 ServiceBackends.stamped(with(Owners.controlledBy(slice, owner), content), plan)))
-        .next(
-            result -> {
-              String key = result.body().key();
-              if (result.succeeded()
-                  && plan.objects().find(ApiKind.ENDPOINT_SLICE, key).isEmpty()) {
-                awaited.put(owner.key(), new Awaited(key, plan.monotonicNanos() + MAX_WAIT_NANOS));
-                plan.againAfter(MAX_WAIT_NANOS);
-              }
-            });
+        .next(result -> {
+          String key = result.body().key();
+          if (result.succeeded() && plan.objects().find(ApiKind.ENDPOINT_SLICE, key).isEmpty()) {
+            awaited.put(owner.key(), new Awaited(key, plan.monotonicNanos() + MAX_WAIT_NANOS));
+            plan.againAfter(MAX_WAIT_NANOS);
+          }
+        });
   }
 }

@@ -105,20 +105,19 @@ record StatefulMember(Tree set, long number, Tree pod, SyncPlan plan) {
     Tree claim = own().claim(template);
     String where = "Pod %s in StatefulSet %s".formatted(name(), set.name());
     plan.send(ApiRequest.create(ApiKind.CLAIM, withOwner(claim, false)))
-        .then(
-            result ->
-                Optional.of(
-                        result.succeeded()
-                            ? Notice.normal(
-                                set,
-                                "SuccessfulCreate",
-                                "create Claim %s %s success".formatted(claim.name(), where))
-                            : Notice.warning(
-                                set,
-                                "FailedCreate",
-                                "create Claim %s for %s failed error: %s"
-                                    .formatted(claim.name(), where, result.message())))
-                    .filter(unused -> result.code() != 409));
+        .then(result ->
+            Optional.of(
+                    result.succeeded()
+                        ? Notice.normal(
+                            set,
+                            "SuccessfulCreate",
+                            "create Claim %s %s success".formatted(claim.name(), where))
+                        : Notice.warning(
+                            set,
+                            "FailedCreate",
+                            "create Claim %s for %s failed error: %s"
+                                .formatted(claim.name(), where, result.message())))
+                .filter(unused -> result.code() != 409));
   }
 
   /** Corrects the owners of the claims, and the pod's identity. */
@@ -183,14 +182,11 @@ record StatefulMember(Tree set, long number, Tree pod, SyncPlan plan) {
    */
   private List<Tree> wrongOwners(boolean condemned) {
     return claims().stream()
-        .filter(
-            claim ->
-                claim.trees(Owners.PATH).stream()
-                    .noneMatch(one -> namesMember(one) && !isOurs(one)))
-        .flatMap(
-            claim ->
-                Stream.of(withOwner(claim, condemned))
-                    .filter(owned -> !references(owned).equals(references(claim))))
+        .filter(claim ->
+            claim.trees(Owners.PATH).stream().noneMatch(one -> namesMember(one) && !isOurs(one)))
+        .flatMap(claim ->
+            Stream.of(withOwner(claim, condemned))
+                .filter(owned -> !references(owned).equals(references(claim))))
         .toList();
   }
 
@@ -211,13 +207,12 @@ record StatefulMember(Tree set, long number, Tree pod, SyncPlan plan) {
   /** Plans a request with its event. A conflict only shows that the cache is stale. */
   private void send(ApiRequest request, String verb) {
     plan.send(request)
-        .then(
-            result ->
-                Optional.of(
-                        result.succeeded()
-                            ? Notice.normal(set, "Successful" + verb, about(verb) + " successful")
-                            : failure(verb, result.message()))
-                    .filter(unused -> result.code() != 409));
+        .then(result ->
+            Optional.of(
+                    result.succeeded()
+                        ? Notice.normal(set, "Successful" + verb, about(verb) + " successful")
+                        : failure(verb, result.message()))
+                .filter(unused -> result.code() != 409));
   }
 
   private Notice failure(String verb, String error) {

@@ -46,12 +46,11 @@ final class StatefulSetController implements Controller {
   public void sync(String key, SyncPlan plan) {
     plan.objects()
         .find(ApiKind.STATEFUL_SET, key)
-        .ifPresent(
-            set ->
-                revisions
-                    .claim(set, plan)
-                    .flatMap(owned -> TemplateHistory.of(ApiKind.STATEFUL_SET, set, owned, plan))
-                    .ifPresent(history -> sync(set, history, plan)));
+        .ifPresent(set ->
+            revisions
+                .claim(set, plan)
+                .flatMap(owned -> TemplateHistory.of(ApiKind.STATEFUL_SET, set, owned, plan))
+                .ifPresent(history -> sync(set, history, plan)));
   }
 
   private void sync(Tree set, TemplateHistory history, SyncPlan plan) {
@@ -59,21 +58,18 @@ final class StatefulSetController implements Controller {
         Pattern.compile(Pattern.quote(set.name()) + "-(0|[1-9][0-9]{0,9})").asMatchPredicate();
     members
         .claim(set, pod -> true, pod -> isMember.test(pod.name()), plan)
-        .ifPresent(
-            pods -> {
-              var numbered = new TreeMap<Long, Tree>();
-              pods.forEach(
-                  pod ->
-                      numbered.put(
-                          Long.parseLong(pod.name().substring(set.name().length() + 1)), pod));
-              Tree current = history.named(set.text("status.currentRevision"));
-              var round = new Round(set, current, history.latest(), numbered, plan);
-              if (!set.isDeleting() && round.fill() && round.shrink() && plan.steps().isEmpty()) {
-                round.update();
-              }
-              round.report();
-              history.truncate(pods, false, plan);
-            });
+        .ifPresent(pods -> {
+          var numbered = new TreeMap<Long, Tree>();
+          pods.forEach(pod ->
+              numbered.put(Long.parseLong(pod.name().substring(set.name().length() + 1)), pod));
+          Tree current = history.named(set.text("status.currentRevision"));
+          var round = new Round(set, current, history.latest(), numbered, plan);
+          if (!set.isDeleting() && round.fill() && round.shrink() && plan.steps().isEmpty()) {
+            round.update();
+          }
+          round.report();
+          history.truncate(pods, false, plan);
+        });
   }
 
   /** One sync. Each of its steps returns whether the next may follow. */

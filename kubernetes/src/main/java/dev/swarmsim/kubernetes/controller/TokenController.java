@@ -56,14 +56,13 @@ final class TokenController implements Controller {
       return;
     }
     plan.send(ApiRequest.get(ApiKind.SERVICE_ACCOUNT, secret.namespace(), name))
-        .next(
-            result -> {
-              if (result.succeeded() && belongsTo(secret, result.body())) {
-                fill(secret, result.body(), plan);
-              } else if (result.succeeded() || result.code() == 404) {
-                plan.send(ApiRequest.delete(ApiKind.SECRET, secret));
-              }
-            });
+        .next(result -> {
+          if (result.succeeded() && belongsTo(secret, result.body())) {
+            fill(secret, result.body(), plan);
+          } else if (result.succeeded() || result.code() == 404) {
+            plan.send(ApiRequest.delete(ApiKind.SECRET, secret));
+          }
+        });
   }
 
   private static boolean belongsTo(Tree secret, Tree account) {

@@ -67,25 +67,24 @@ final class VolumeBinder implements Controller {
   public void sync(String key, SyncPlan plan) {
     plan.objects()
         .find(ApiKind.CLAIM, key)
-        .ifPresent(
-            claim -> {
-              Optional<Tree> named =
-                  plan.objects().find(ApiKind.VOLUME, "", claim.text("spec.volumeName"));
-              if (VolumeMatching.isBound(claim)) {
-                keep(claim, named.orElse(Tree.EMPTY), plan);
-              } else if (claim.has("spec.volumeName")) {
-                named.ifPresent(volume -> request(claim, volume, plan));
-              } else if (claim.annotations().get(VolumeMatching.BIND_COMPLETED) != null) {
-                lose(
-                    claim,
-                    "ClaimLost",
-                    "Bound claim has lost reference to PersistentVolume. Data on the volume is"
-                        + " lost!",
-                    plan);
-              } else {
-                search(claim, plan);
-              }
-            });
+        .ifPresent(claim -> {
+          Optional<Tree> named =
+              plan.objects().find(ApiKind.VOLUME, "", claim.text("spec.volumeName"));
+          if (VolumeMatching.isBound(claim)) {
+            keep(claim, named.orElse(Tree.EMPTY), plan);
+          } else if (claim.has("spec.volumeName")) {
+            named.ifPresent(volume -> request(claim, volume, plan));
+          } else if (claim.annotations().get(VolumeMatching.BIND_COMPLETED) != null) {
+            lose(
+                claim,
+                "ClaimLost",
+                "Bound claim has lost reference to PersistentVolume. Data on the volume is"
+                    + " lost!",
+                plan);
+          } else {
+            search(claim, plan);
+          }
+        });
   }
 
   private void keep(Tree claim, Tree volume, SyncPlan plan) {

@@ -79,17 +79,16 @@ final class VolumeProtection implements Controller {
     }
     if (!unused.isEmpty()) {
       plan.send(ApiRequest.list(ApiKind.POD, namespace))
-          .next(
-              result -> {
-                Set<String> live = usedBy(result.body().trees("items"));
-                for (Tree claim : unused) {
-                  if (result.succeeded() && !live.contains(claim.name())) {
-                    toggle(ApiKind.CLAIM, claim, CLAIM_FINALIZER, plan);
-                  } else {
-                    plan.againAfter(LiveReads.RETRY_NANOS);
-                  }
-                }
-              });
+          .next(result -> {
+            Set<String> live = usedBy(result.body().trees("items"));
+            for (Tree claim : unused) {
+              if (result.succeeded() && !live.contains(claim.name())) {
+                toggle(ApiKind.CLAIM, claim, CLAIM_FINALIZER, plan);
+              } else {
+                plan.againAfter(LiveReads.RETRY_NANOS);
+              }
+            }
+          });
     }
   }
 

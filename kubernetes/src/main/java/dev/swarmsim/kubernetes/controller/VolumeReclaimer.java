@@ -108,22 +108,20 @@ final class VolumeReclaimer implements Controller {
   private static void sendIfClaimIsGone(ApiRequest request, Tree volume, SyncPlan plan) {
     Tree reference = volume.tree("spec.claimRef");
     plan.send(ApiRequest.get(ApiKind.CLAIM, reference.text("namespace"), reference.text("name")))
-        .next(
-            result -> {
-              if (LiveReads.isGone(result, reference.text("uid"))) {
-                send(request, volume, plan);
-              } else {
-                plan.againAfter(RESYNC_NANOS);
-              }
-            });
+        .next(result -> {
+          if (LiveReads.isGone(result, reference.text("uid"))) {
+            send(request, volume, plan);
+          } else {
+            plan.againAfter(RESYNC_NANOS);
+          }
+        });
   }
 
   private static void send(ApiRequest request, Tree volume, SyncPlan plan) {
     String failure = request.tree().text("status.message");
     plan.send(request)
-        .then(
-            result ->
-                Optional.of(Notice.warning(volume, "VolumeFailedDelete", failure))
-                    .filter(notice -> result.succeeded() && !failure.isEmpty()));
+        .then(result ->
+            Optional.of(Notice.warning(volume, "VolumeFailedDelete", failure))
+                .filter(notice -> result.succeeded() && !failure.isEmpty()));
   }
 }

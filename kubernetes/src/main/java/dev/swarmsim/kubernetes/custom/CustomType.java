@@ -20,11 +20,10 @@ public record CustomType(Tree definition, Tree version) {
   public static List<CustomType> served(ObjectCache objects) {
     return objects.all(ApiKind.DEFINITION).stream()
         .filter(definition -> Conditions.holds(definition, "Established"))
-        .flatMap(
-            definition ->
-                definition.trees("spec.versions").stream()
-                    .filter(version -> version.flag("served"))
-                    .map(version -> new CustomType(definition, version)))
+        .flatMap(definition ->
+            definition.trees("spec.versions").stream()
+                .filter(version -> version.flag("served"))
+                .map(version -> new CustomType(definition, version)))
         .toList();
   }
 
@@ -32,10 +31,8 @@ public record CustomType(Tree definition, Tree version) {
   public static Optional<Tree> definitionOf(Tree object, ObjectCache objects) {
     String kind = ApiKind.qualifiedKind(object);
     return objects.all(ApiKind.DEFINITION).stream()
-        .filter(
-            definition ->
-                Conditions.holds(definition, "Established")
-                    && qualifiedKind(definition).equals(kind))
+        .filter(definition ->
+            Conditions.holds(definition, "Established") && qualifiedKind(definition).equals(kind))
         .findFirst();
   }
 

@@ -42,21 +42,20 @@ public final class SchemaPruning {
     if (!(value instanceof Tree tree)) {
       return value;
     }
-    return tree.mapValues(
-        (key, inner) -> {
-          Tree own = DeducedTypes.schemaOf(schema, key);
-          String innerPath = path.isEmpty() ? key : path + "." + key;
-          if (schema.flag("x-kubernetes-embedded-resource") && OF_EVERY_OBJECT.contains(key)) {
-            return inner;
-          } else if (!own.isEmpty()) {
-            return inner == Tree.Null.NULL && !own.flag("nullable")
-                ? null
-                : pruned(own, inner, innerPath, false, unknown);
-          } else if (!open) {
-            unknown.accept(innerPath);
-          }
-          return open ? inner : null;
-        });
+    return tree.mapValues((key, inner) -> {
+      Tree own = DeducedTypes.schemaOf(schema, key);
+      String innerPath = path.isEmpty() ? key : path + "." + key;
+      if (schema.flag("x-kubernetes-embedded-resource") && OF_EVERY_OBJECT.contains(key)) {
+        return inner;
+      } else if (!own.isEmpty()) {
+        return inner == Tree.Null.NULL && !own.flag("nullable")
+            ? null
+            : pruned(own, inner, innerPath, false, unknown);
+      } else if (!open) {
+        unknown.accept(innerPath);
+      }
+      return open ? inner : null;
+    });
   }
 
   /**

@@ -149,13 +149,12 @@ public record SchemaValidation(Patterns patterns, FieldErrors errors) {
           object.size(),
           "should have at least " + schema.number("minProperties") + " properties");
     }
-    object.forEach(
-        (key, value) -> {
-          Tree own = DeducedTypes.schemaOf(schema, key);
-          if (!own.isEmpty()) {
-            check(own, value, old.get(key), prefix + key);
-          }
-        });
+    object.forEach((key, value) -> {
+      Tree own = DeducedTypes.schemaOf(schema, key);
+      if (!own.isEmpty()) {
+        check(own, value, old.get(key), prefix + key);
+      }
+    });
     schema.texts("required").stream()
         .filter(key -> object.get(key) == null)
         .forEach(key -> errors.required(prefix + key, ""));
@@ -174,12 +173,11 @@ public record SchemaValidation(Patterns patterns, FieldErrors errors) {
 
   private long satisfied(List<Tree> schemas, Object value) {
     return schemas.stream()
-        .filter(
-            schema -> {
-              var trial = new SchemaValidation(patterns, new FieldErrors());
-              trial.check(schema, value, null, "");
-              return trial.errors().isEmpty();
-            })
+        .filter(schema -> {
+          var trial = new SchemaValidation(patterns, new FieldErrors());
+          trial.check(schema, value, null, "");
+          return trial.errors().isEmpty();
+        })
         .count();
   }
 }

@@ -110,10 +110,8 @@ public record MemberTable(List<EtcdPeer> members, List<Long> removed) {
       case ADD ->
           unless(known.isEmpty(), EtcdError.ID_EXISTS)
               .or(() -> unless(urlIsFree, EtcdError.URL_EXISTS))
-              .or(
-                  () ->
-                      unless(
-                          !peer.learner() || learners < MAX_LEARNERS, EtcdError.TOO_MANY_LEARNERS));
+              .or(() ->
+                  unless(!peer.learner() || learners < MAX_LEARNERS, EtcdError.TOO_MANY_LEARNERS));
       case PROMOTE -> unless(known.orElseThrow().learner(), EtcdError.NOT_A_LEARNER);
       case UPDATE -> unless(urlIsFree, EtcdError.URL_EXISTS);
       // etcd panics if two removals at once leave no voter.

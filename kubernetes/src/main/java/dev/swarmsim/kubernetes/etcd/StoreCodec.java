@@ -149,9 +149,8 @@ public final class StoreCodec {
       case Tree tree -> {
         writeNumber(TREE);
         writeNumber(tree.size());
-        tree.forEach(
-            (key, field) ->
-                writeField(key, field, old instanceof Tree before ? before.get(key) : null));
+        tree.forEach((key, field) ->
+            writeField(key, field, old instanceof Tree before ? before.get(key) : null));
       }
       case Long number -> {
         writeNumber(NUMBER);

@@ -75,12 +75,11 @@ record ContainerStart(ContainerContext container, Listener listener) {
           "The image is assumed to have a numeric user other than 0, as runAsNonRoot requires");
     }
     return user.filter(name -> !name.matches("0*[1-9][0-9]*"))
-        .map(
-            name ->
-                name.matches("0*")
-                    ? "container has runAsNonRoot and image will run as root"
-                    : "container has runAsNonRoot and image has non-numeric user (%s), cannot verify user is non-root"
-                        .formatted(name));
+        .map(name ->
+            name.matches("0*")
+                ? "container has runAsNonRoot and image will run as root"
+                : "container has runAsNonRoot and image has non-numeric user (%s), cannot verify user is non-root"
+                    .formatted(name));
   }
 
   private PodRuntime.Launch launch(int attempt) {

@@ -45,11 +45,10 @@ record EvictionCandidate(PodWorker worker, List<PodRuntime.MemoryUse> uses) {
       uses.stream()
           .filter(use -> use.container().equals(container.text("name")))
           .filter(use -> use.bytes() > request.units())
-          .forEach(
-              use ->
-                  text.append(
-                      "Container %s was using %s, request is %s, has larger consumption of memory. "
-                          .formatted(use.container(), Quantity.ofBytes(use.bytes()), request)));
+          .forEach(use ->
+              text.append(
+                  "Container %s was using %s, request is %s, has larger consumption of memory. "
+                      .formatted(use.container(), Quantity.ofBytes(use.bytes()), request)));
     }
     return text.toString();
   }

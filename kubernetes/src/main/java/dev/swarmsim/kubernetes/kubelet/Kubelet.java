@@ -71,11 +71,10 @@ public final class Kubelet {
     this.deferred = new DeferredPods(context);
     this.eviction = new MemoryEviction(context, reporter, this::unfinished);
     runtime.onMemoryChange(eviction::measureSoon);
-    runtime.onExit(
-        uid ->
-            Optional.ofNullable(workers.get(uid))
-                .or(() -> statics.flatMap(own -> own.worker(uid)))
-                .ifPresent(PodWorker::sync));
+    runtime.onExit(uid ->
+        Optional.ofNullable(workers.get(uid))
+            .or(() -> statics.flatMap(own -> own.worker(uid)))
+            .ifPresent(PodWorker::sync));
     watch(
         ObjectFilter.where(ApiKind.NODE, "metadata.name", node.name()),
         change -> {
@@ -147,15 +146,11 @@ public final class Kubelet {
           .sorted(Comparator.comparing(pod -> pod.text("metadata.creationTimestamp")))
           .filter(pod -> !isMirror(pod))
           .forEach(this::run);
-      statics.ifPresent(
-          own ->
-              own.listed(
-                  context.objects().all(ApiKind.POD).stream().filter(this::isMirror).toList()));
+      statics.ifPresent(own ->
+          own.listed(context.objects().all(ApiKind.POD).stream().filter(this::isMirror).toList()));
       context.runtime().pods().stream()
-          .filter(
-              uid ->
-                  !workers.containsKey(uid)
-                      && !(statics.isPresent() && StaticManifest.isStatic(uid)))
+          .filter(uid ->
+              !workers.containsKey(uid) && !(statics.isPresent() && StaticManifest.isStatic(uid)))
           .forEach(context.runtime()::removePod);
       disks.start();
       eviction.measureSoon();

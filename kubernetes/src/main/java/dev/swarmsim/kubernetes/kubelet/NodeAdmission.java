@@ -66,12 +66,11 @@ record NodeAdmission(Tree node, List<PodWorker> others, boolean memoryPressure) 
             .filter(name -> !RESOURCES.contains(name))
             .filter(name -> !name.contains("/") || allocatable().get(name) != null);
     return shortage("pods", 1, others.size())
-        .or(
-            () ->
-                Stream.concat(RESOURCES.stream(), extended)
-                    .filter(name -> amount(requests, name) > 0)
-                    .flatMap(name -> shortage(name, amount(requests, name), used(name)).stream())
-                    .findFirst());
+        .or(() ->
+            Stream.concat(RESOURCES.stream(), extended)
+                .filter(name -> amount(requests, name) > 0)
+                .flatMap(name -> shortage(name, amount(requests, name), used(name)).stream())
+                .findFirst());
   }
 
   private Optional<PodFailure> shortage(String resource, long requested, long used) {

@@ -51,9 +51,8 @@ record PodEnvironment(KubeletContext context, Tree pod, PodInputs inputs) {
               source.has("secretRef") ? ApiKind.SECRET : ApiKind.CONFIG_MAP,
               reference.text("name"),
               reference.flag("optional"))
-          .forEach(
-              (key, value) ->
-                  variables.put(source.text("prefix") + key, bounded(value.toString())));
+          .forEach((key, value) ->
+              variables.put(source.text("prefix") + key, bounded(value.toString())));
     }
     for (Tree variable : container.trees("env")) {
       Optional<String> value =

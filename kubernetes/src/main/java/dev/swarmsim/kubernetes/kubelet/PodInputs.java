@@ -129,9 +129,8 @@ final class PodInputs {
   Tree texts(ApiKind kind, String name, boolean optional) {
     Tree data = get(kind, name, optional).tree("data");
     return kind == ApiKind.SECRET
-        ? data.mapValues(
-            (key, value) ->
-                new String(Base64.getDecoder().decode(value.toString()), StandardCharsets.UTF_8))
+        ? data.mapValues((key, value) ->
+            new String(Base64.getDecoder().decode(value.toString()), StandardCharsets.UTF_8))
         : data;
   }
 

@@ -82,12 +82,11 @@ final class PodStatuses {
                 ready(pod, containersReady),
                 containersReady,
                 Conditions.of("PodScheduled", true, "", ""))
-            .map(
-                one ->
-                    Conditions.timed(
-                        one.put("observedGeneration", generation),
-                        Conditions.find(pod, one.text("type")),
-                        nowNanos));
+            .map(one ->
+                Conditions.timed(
+                    one.put("observedGeneration", generation),
+                    Conditions.find(pod, one.text("type")),
+                    nowNanos));
     var init = new ArrayList<Tree>();
     var main = new ArrayList<Tree>();
     for (ContainerWorker container : containers) {

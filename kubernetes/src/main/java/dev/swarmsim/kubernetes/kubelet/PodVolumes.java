@@ -59,11 +59,10 @@ record PodVolumes(PodEnvironment environment) {
       Tree stored = inputs().get(ApiKind.VOLUME, claim.text("spec.volumeName"), false);
       return AttachableDisk.of(stored)
           .map(environment.context().runtime()::mount)
-          .orElseGet(
-              () ->
-                  stored.text(
-                      "spec.hostPath.path",
-                      stored.text("spec.local.path", "/var/local-path/" + stored.name())));
+          .orElseGet(() ->
+              stored.text(
+                  "spec.hostPath.path",
+                  stored.text("spec.local.path", "/var/local-path/" + stored.name())));
     }
     return volume.text(
         "hostPath.path", PodRuntime.directory(pod().uid()) + "/volumes/" + volume.text("name"));
@@ -72,10 +71,8 @@ record PodVolumes(PodEnvironment environment) {
   private void addFiles(Tree source, SortedMap<String, String> files) {
     source
         .trees("downwardAPI.items")
-        .forEach(
-            item ->
-                files.put(
-                    item.text("path"), PodInputs.encode(environment.downward(item, Tree.EMPTY))));
+        .forEach(item ->
+            files.put(item.text("path"), PodInputs.encode(environment.downward(item, Tree.EMPTY))));
     if (source.has("serviceAccountToken")) {
       files.put(
           source.text("serviceAccountToken.path"),
@@ -113,23 +110,21 @@ record PodVolumes(PodEnvironment environment) {
 
   List<PodRuntime.VolumeMount> mounts(Tree container, Map<String, String> variables) {
     return container.trees("volumeMounts").stream()
-        .map(
-            mount -> {
-              Tree volume =
-                  pod().trees("spec.volumes").stream()
-                      .filter(one -> one.text("name").equals(mount.text("name")))
-                      .findFirst()
-                      .orElseThrow();
-              String part =
-                  mount.text(
-                      "subPath", PodEnvironment.expand(mount.text("subPathExpr"), variables));
-              return new PodRuntime.VolumeMount(
-                  directory(volume) + (part.isEmpty() ? "" : "/" + part),
-                  mount.text("mountPath"),
-                  mount.flag("readOnly")
-                      || isGenerated(volume)
-                      || volume.flag("persistentVolumeClaim.readOnly"));
-            })
+        .map(mount -> {
+          Tree volume =
+              pod().trees("spec.volumes").stream()
+                  .filter(one -> one.text("name").equals(mount.text("name")))
+                  .findFirst()
+                  .orElseThrow();
+          String part =
+              mount.text("subPath", PodEnvironment.expand(mount.text("subPathExpr"), variables));
+          return new PodRuntime.VolumeMount(
+              directory(volume) + (part.isEmpty() ? "" : "/" + part),
+              mount.text("mountPath"),
+              mount.flag("readOnly")
+                  || isGenerated(volume)
+                  || volume.flag("persistentVolumeClaim.readOnly"));
+        })
         .toList();
   }
 }

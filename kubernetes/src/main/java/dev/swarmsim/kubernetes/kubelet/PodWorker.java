@@ -198,22 +198,20 @@ final class PodWorker implements ContainerContext.Owner {
     if (repeats && inputs.canChange()) {
       context.timers().routine().after(RESYNC_NANOS, () -> refresh(true));
     }
-    inputs.refresh(
-        () -> {
-          List<Object> sources = List.of(pod, inputs.versions());
-          if (!mustEnd() && !(repeats && Pods.isReady(pod) && sources.equals(mountedSources))) {
-            List<String> errors = new PodVolumes(environment()).setUp();
-            mountedSources = errors.isEmpty() ? sources : List.of();
-            errors.forEach(
-                error -> context.events().record(Notice.warning(pod, "FailedMount", error)));
-            mounted |= (errors.isEmpty() && useDisks()) || context.runtime().hadVolumes(pod.uid());
-            containers.forEach(ContainerWorker::retry);
-            if (!mounted && !errors.isEmpty()) {
-              retryLater();
-            }
-            sync();
-          }
-        });
+    inputs.refresh(() -> {
+      List<Object> sources = List.of(pod, inputs.versions());
+      if (!mustEnd() && !(repeats && Pods.isReady(pod) && sources.equals(mountedSources))) {
+        List<String> errors = new PodVolumes(environment()).setUp();
+        mountedSources = errors.isEmpty() ? sources : List.of();
+        errors.forEach(error -> context.events().record(Notice.warning(pod, "FailedMount", error)));
+        mounted |= (errors.isEmpty() && useDisks()) || context.runtime().hadVolumes(pod.uid());
+        containers.forEach(ContainerWorker::retry);
+        if (!mounted && !errors.isEmpty()) {
+          retryLater();
+        }
+        sync();
+      }
+    });
   }
 
   /** Returns whether the pod has its disks; if not, it is refreshed when they are attached. */

@@ -54,16 +54,15 @@ public record AttachableDisk(String driver, String handle) {
     return BUILT_IN.stream()
         .filter(type -> spec.has(type.source()))
         .findFirst()
-        .map(
-            type ->
-                new AttachableDisk(
-                    type.driver(),
-                    type.fields().stream()
-                        .map(spec.tree(type.source())::get)
-                        .filter(Objects::nonNull)
-                        .map(Object::toString)
-                        .collect(Collectors.joining(":"))
-                        .replaceFirst("^aws://.*/", "")));
+        .map(type ->
+            new AttachableDisk(
+                type.driver(),
+                type.fields().stream()
+                    .map(spec.tree(type.source())::get)
+                    .filter(Objects::nonNull)
+                    .map(Object::toString)
+                    .collect(Collectors.joining(":"))
+                    .replaceFirst("^aws://.*/", "")));
   }
 
   /** Returns the disk that has a {@link #name}; empty for a name of another form. */

@@ -145,15 +145,13 @@ public final class Nodes {
   /** Returns how long a pod stays on a node with these taints; {@code Long.MAX_VALUE} for ever. */
   public static long toleratedNanos(Tree pod, List<Tree> taints) {
     return taints.stream()
-        .mapToLong(
-            taint ->
-                toleration(pod.tree("spec"), taint)
-                    .map(
-                        one ->
-                            one.has("tolerationSeconds")
-                                ? Times.seconds(Math.max(0, one.number("tolerationSeconds")))
-                                : Long.MAX_VALUE)
-                    .orElse(0L))
+        .mapToLong(taint ->
+            toleration(pod.tree("spec"), taint)
+                .map(one ->
+                    one.has("tolerationSeconds")
+                        ? Times.seconds(Math.max(0, one.number("tolerationSeconds")))
+                        : Long.MAX_VALUE)
+                .orElse(0L))
         .min()
         .orElse(Long.MAX_VALUE);
   }

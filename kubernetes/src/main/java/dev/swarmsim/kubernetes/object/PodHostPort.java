@@ -14,13 +14,12 @@ public record PodHostPort(String address, int number, String protocol, int conta
     return Pods.lastingContainers(pod)
         .flatMap(container -> container.trees("ports").stream())
         .filter(port -> port.number("hostPort") > 0)
-        .map(
-            port ->
-                new PodHostPort(
-                    port.text("hostIP"),
-                    port.count("hostPort"),
-                    port.text("protocol"),
-                    port.count("containerPort")))
+        .map(port ->
+            new PodHostPort(
+                port.text("hostIP"),
+                port.count("hostPort"),
+                port.text("protocol"),
+                port.count("containerPort")))
         .toList();
   }
 

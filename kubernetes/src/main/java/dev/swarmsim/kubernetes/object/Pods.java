@@ -102,9 +102,8 @@ public final class Pods {
     add(
         peak,
         pod.tree("spec.overhead")
-            .mapValues(
-                (name, amount) ->
-                    part.equals("requests") || peak.containsKey(name) ? amount : null));
+            .mapValues((name, amount) ->
+                part.equals("requests") || peak.containsKey(name) ? amount : null));
     return peak;
   }
 

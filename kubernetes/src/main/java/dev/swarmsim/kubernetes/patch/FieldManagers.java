@@ -139,16 +139,12 @@ public final class FieldManagers {
         .filter(
             path -> !FieldSet.isTopLevel(path) || (custom && path.equals(FieldSet.path("spec"))))
         .forEach(dropped::add);
-    dropped.removeIf(
-        path ->
-            FieldSet.isOfMetadata(path)
-                || FieldSet.touches(mine, path)
-                || owned.values().stream()
-                    .anyMatch(
-                        other ->
-                            FieldSet.isField(path)
-                                ? FieldSet.touches(other, path)
-                                : other.contains(path)));
+    dropped.removeIf(path ->
+        FieldSet.isOfMetadata(path)
+            || FieldSet.touches(mine, path)
+            || owned.values().stream()
+                .anyMatch(other ->
+                    FieldSet.isField(path) ? FieldSet.touches(other, path) : other.contains(path)));
     Tree live = old.isEmpty() ? old : TreeEncoder.expanded(type, old);
     Tree object = FieldSet.without(type, merged(type, live, configuration), "", dropped);
     SortedMap<String, Object> before = FieldSet.values(type, live, true);
@@ -183,30 +179,28 @@ public final class FieldManagers {
     var lines = new ArrayList<String>();
     owned.keySet().stream()
         .sorted(Comparator.comparing(id -> id.text("manager") + " " + id.text("operation")))
-        .forEach(
-            id -> {
-              Set<String> paths = owned.get(id);
-              List<String> fields =
-                  paths.stream()
-                      .filter(changed::contains)
-                      .sorted(FieldSet.LEAVES_FIRST)
-                      .map(FieldSet::describe)
-                      .toList();
-              if (!fields.isEmpty()
-                  && !(upgradesClientSide && id.text("manager").equals(CLIENT_SIDE))) {
-                fields.forEach(
-                    field ->
-                        causes.add(
-                            Tree.of(
-                                "reason",
-                                "FieldManagerConflict",
-                                "message",
-                                "conflict with " + describe(id),
-                                "field",
-                                field)));
-                lines.add("conflicts with " + describe(id) + ":\n- " + String.join("\n- ", fields));
-              }
-            });
+        .forEach(id -> {
+          Set<String> paths = owned.get(id);
+          List<String> fields =
+              paths.stream()
+                  .filter(changed::contains)
+                  .sorted(FieldSet.LEAVES_FIRST)
+                  .map(FieldSet::describe)
+                  .toList();
+          if (!fields.isEmpty()
+              && !(upgradesClientSide && id.text("manager").equals(CLIENT_SIDE))) {
+            fields.forEach(field ->
+                causes.add(
+                    Tree.of(
+                        "reason",
+                        "FieldManagerConflict",
+                        "message",
+                        "conflict with " + describe(id),
+                        "field",
+                        field)));
+            lines.add("conflicts with " + describe(id) + ":\n- " + String.join("\n- ", fields));
+          }
+        });
     if (!causes.isEmpty()) {
       String message =
           causes.size() == 1
@@ -228,21 +222,20 @@ public final class FieldManagers {
 
   private static Tree merged(SchemaType type, Tree old, Tree configuration) {
     return old.putAll(
-        configuration.mapValues(
-            (name, value) -> {
-              SchemaField field = type.field(name);
-              if (field == null
-                  || field.isAtomic()
-                  || old.get(name) == null
-                  || old.get(name) == Tree.Null.NULL) {
-                return value;
-              }
-              return switch (field.arity()) {
-                case ONE -> merged(field.type(), old.tree(name), (Tree) value);
-                case MAP -> old.tree(name).putAll((Tree) value);
-                case LIST -> mergedList(field, (List<?>) old.get(name), (List<?>) value);
-              };
-            }));
+        configuration.mapValues((name, value) -> {
+          SchemaField field = type.field(name);
+          if (field == null
+              || field.isAtomic()
+              || old.get(name) == null
+              || old.get(name) == Tree.Null.NULL) {
+            return value;
+          }
+          return switch (field.arity()) {
+            case ONE -> merged(field.type(), old.tree(name), (Tree) value);
+            case MAP -> old.tree(name).putAll((Tree) value);
+            case LIST -> mergedList(field, (List<?>) old.get(name), (List<?>) value);
+          };
+        }));
   }
 
   /** The applied items get the configuration's order, and the places of those that were there. */
@@ -273,19 +266,17 @@ public final class FieldManagers {
         object,
         owned.keySet().stream()
             .filter(id -> !owned.get(id).isEmpty())
-            .map(
-                id ->
-                    id.put("time", times.get(id))
-                        .put("fieldsType", "FieldsV1")
-                        .put("fieldsV1", FieldSet.write(owned.get(id), "")))
+            .map(id ->
+                id.put("time", times.get(id))
+                    .put("fieldsType", "FieldsV1")
+                    .put("fieldsV1", FieldSet.write(owned.get(id), "")))
             .toList());
   }
 
   static Tree withEntries(Tree object, List<Tree> entries) {
     Comparator<Tree> order =
-        Comparator.comparing(
-            entry ->
-                entry.text("operation") + " " + entry.text("time") + " " + entry.text("manager"));
+        Comparator.comparing(entry ->
+            entry.text("operation") + " " + entry.text("time") + " " + entry.text("manager"));
     return object.with(PATH, entries.isEmpty() ? null : entries.stream().sorted(order).toList());
   }
 }

@@ -31,14 +31,13 @@ final class FieldSet {
 
   /** The order of conflicts: at each level the values come before the structures. */
   static final Comparator<String> LEAVES_FIRST =
-      Comparator.comparing(
-          path -> {
-            int last = path.lastIndexOf(STEP);
-            return path.substring(0, last).replace(STEP, STEP + "1")
-                + STEP
-                + "0"
-                + path.substring(last + 1);
-          });
+      Comparator.comparing(path -> {
+        int last = path.lastIndexOf(STEP);
+        return path.substring(0, last).replace(STEP, STEP + "1")
+            + STEP
+            + "0"
+            + path.substring(last + 1);
+      });
 
   private FieldSet() {}
 
@@ -74,11 +73,10 @@ final class FieldSet {
     Tree metadata =
         object
             .tree("metadata")
-            .mapValues(
-                (key, value) ->
-                    key.matches("labels|annotations|ownerReferences|finalizers|generateName")
-                        ? value
-                        : null);
+            .mapValues((key, value) ->
+                key.matches("labels|annotations|ownerReferences|finalizers|generateName")
+                    ? value
+                    : null);
     Tree owned = object.put("metadata", metadata.isEmpty() ? null : metadata);
     collect(type, owned, "", containers, values);
     values.remove(STEP + "f:metadata");
@@ -91,46 +89,42 @@ final class FieldSet {
       String parent,
       boolean containers,
       SortedMap<String, Object> values) {
-    tree.forEach(
-        (name, value) -> {
-          SchemaField field = type.field(name);
-          if (field == null) {
-            return;
-          }
-          String path = parent + STEP + "f:" + name;
-          if (field.isAtomic() || value.equals(Tree.EMPTY) || value == Tree.Null.NULL) {
-            values.put(path, field.isAtomic() ? value : Tree.EMPTY);
-            return;
-          }
-          if (containers && !path.equals(STEP + "f:metadata")) {
-            values.put(path, Tree.EMPTY);
-          }
-          switch (field.arity()) {
-            case ONE -> collect(field.type(), (Tree) value, path, containers, values);
-            case MAP ->
-                ((Tree) value).forEach((key, item) -> values.put(path + STEP + "f:" + key, item));
-            case LIST -> {
-              // The items that share a key are one value.
-              var byKey = new LinkedHashMap<String, List<Object>>();
-              ((List<?>) value)
-                  .forEach(
-                      item ->
-                          byKey
-                              .computeIfAbsent(step(field, item), unused -> new ArrayList<>())
-                              .add(item));
-              for (Map.Entry<String, List<Object>> items : byKey.entrySet()) {
-                String itemPath = path + STEP + items.getKey();
-                Object item = items.getValue().getFirst();
-                boolean whole =
-                    field.type() == null || field.type().isAtomic() || items.getValue().size() > 1;
-                values.put(itemPath, whole ? items.getValue() : Tree.EMPTY);
-                if (!whole) {
-                  collect(field.type(), (Tree) item, itemPath, containers, values);
-                }
-              }
+    tree.forEach((name, value) -> {
+      SchemaField field = type.field(name);
+      if (field == null) {
+        return;
+      }
+      String path = parent + STEP + "f:" + name;
+      if (field.isAtomic() || value.equals(Tree.EMPTY) || value == Tree.Null.NULL) {
+        values.put(path, field.isAtomic() ? value : Tree.EMPTY);
+        return;
+      }
+      if (containers && !path.equals(STEP + "f:metadata")) {
+        values.put(path, Tree.EMPTY);
+      }
+      switch (field.arity()) {
+        case ONE -> collect(field.type(), (Tree) value, path, containers, values);
+        case MAP ->
+            ((Tree) value).forEach((key, item) -> values.put(path + STEP + "f:" + key, item));
+        case LIST -> {
+          // The items that share a key are one value.
+          var byKey = new LinkedHashMap<String, List<Object>>();
+          ((List<?>) value)
+              .forEach(item ->
+                  byKey.computeIfAbsent(step(field, item), unused -> new ArrayList<>()).add(item));
+          for (Map.Entry<String, List<Object>> items : byKey.entrySet()) {
+            String itemPath = path + STEP + items.getKey();
+            Object item = items.getValue().getFirst();
+            boolean whole =
+                field.type() == null || field.type().isAtomic() || items.getValue().size() > 1;
+            values.put(itemPath, whole ? items.getValue() : Tree.EMPTY);
+            if (!whole) {
+              collect(field.type(), (Tree) item, itemPath, containers, values);
             }
           }
-        });
+        }
+      }
+    });
   }
 
   static boolean isTopLevel(String path) {
@@ -141,19 +135,18 @@ final class FieldSet {
   static List<String> duplicates(SchemaType type, Tree object) {
     var problems = new ArrayList<String>();
     values(type, object, false)
-        .forEach(
-            (path, value) -> {
-              int last = path.lastIndexOf(STEP);
-              if (!isField(path)
-                  && value instanceof List<?> items
-                  && items.size() > 1
-                  && problems.size() < MAX_DUPLICATES) {
-                problems.add(
-                    describe(path.substring(0, last))
-                        + ": duplicate entries for key "
-                        + describe(path.substring(last)));
-              }
-            });
+        .forEach((path, value) -> {
+          int last = path.lastIndexOf(STEP);
+          if (!isField(path)
+              && value instanceof List<?> items
+              && items.size() > 1
+              && problems.size() < MAX_DUPLICATES) {
+            problems.add(
+                describe(path.substring(0, last))
+                    + ": duplicate entries for key "
+                    + describe(path.substring(last)));
+          }
+        });
     return problems;
   }
 
@@ -196,28 +189,25 @@ final class FieldSet {
 
   /** Returns an object without the parts at some paths, and without what that empties. */
   static Tree without(SchemaType type, Tree tree, String parent, NavigableSet<String> paths) {
-    return tree.mapValues(
-        (name, value) -> {
-          String path = parent + STEP + "f:" + name;
-          SchemaField field = type == null ? null : type.field(name);
-          if (paths.contains(path)) {
-            return null;
-          } else if (field == null || !touches(paths, path)) {
-            return value;
-          } else if (value instanceof List<?> items) {
-            return items.stream()
-                .filter(item -> !paths.contains(path + STEP + step(field, item)))
-                .map(
-                    item ->
-                        item instanceof Tree inner
-                            ? without(field.type(), inner, path + STEP + step(field, item), paths)
-                            : item)
-                .toList();
-          }
-          Object rest =
-              value instanceof Tree inner ? without(field.type(), inner, path, paths) : value;
-          return rest.equals(Tree.EMPTY) && !value.equals(Tree.EMPTY) ? null : rest;
-        });
+    return tree.mapValues((name, value) -> {
+      String path = parent + STEP + "f:" + name;
+      SchemaField field = type == null ? null : type.field(name);
+      if (paths.contains(path)) {
+        return null;
+      } else if (field == null || !touches(paths, path)) {
+        return value;
+      } else if (value instanceof List<?> items) {
+        return items.stream()
+            .filter(item -> !paths.contains(path + STEP + step(field, item)))
+            .map(item ->
+                item instanceof Tree inner
+                    ? without(field.type(), inner, path + STEP + step(field, item), paths)
+                    : item)
+            .toList();
+      }
+      Object rest = value instanceof Tree inner ? without(field.type(), inner, path, paths) : value;
+      return rest.equals(Tree.EMPTY) && !value.equals(Tree.EMPTY) ? null : rest;
+    });
   }
 
   /** Reads the stored form. */
@@ -228,14 +218,13 @@ final class FieldSet {
   }
 
   private static void read(Tree fields, String parent, Set<String> paths) {
-    fields.forEach(
-        (step, value) -> {
-          if (value instanceof Tree inner && !inner.isEmpty()) {
-            read(inner, parent + STEP + step, paths);
-          } else {
-            paths.add(step.equals(".") ? parent : parent + STEP + step);
-          }
-        });
+    fields.forEach((step, value) -> {
+      if (value instanceof Tree inner && !inner.isEmpty()) {
+        read(inner, parent + STEP + step, paths);
+      } else {
+        paths.add(step.equals(".") ? parent : parent + STEP + step);
+      }
+    });
   }
 
   /** Returns the stored form of the paths below a parent, which is empty for all. */

@@ -33,16 +33,15 @@ public final class MergePatch {
   public static Tree plain(Tree object, Tree patch) {
     var fields = new TreeMap<String, Object>();
     object.forEach(fields::put);
-    patch.forEach(
-        (key, value) ->
-            fields.compute(
-                key,
-                (same, old) ->
-                    switch (value) {
-                      case Tree.Null none -> null;
-                      case Tree inner -> plain(old instanceof Tree tree ? tree : Tree.EMPTY, inner);
-                      default -> value;
-                    }));
+    patch.forEach((key, value) ->
+        fields.compute(
+            key,
+            (same, old) ->
+                switch (value) {
+                  case Tree.Null none -> null;
+                  case Tree inner -> plain(old instanceof Tree tree ? tree : Tree.EMPTY, inner);
+                  default -> value;
+                }));
     return Tree.from(fields);
   }
 
@@ -70,26 +69,25 @@ public final class MergePatch {
             key, (same, old) -> merged(type == null ? null : type.field(key), old, patch.get(key)));
       }
     }
-    patch.forEach(
-        (key, value) -> {
-          String name = key.substring(key.indexOf('/') + 1);
-          if (key.startsWith("$")
-              && value instanceof List<?> given
-              && fields.get(name) instanceof List<?> items) {
-            if (key.startsWith(DELETE)) {
-              Set<Object> deleted = new LinkedHashSet<>(given);
-              fields.put(name, items.stream().filter(item -> !deleted.contains(item)).toList());
-            } else if (key.startsWith(ORDER) && type != null && type.field(name) != null) {
-              fields.put(
-                  name,
-                  ordered(
-                      type.field(name).mergeKey().orElse(""),
-                      items,
-                      given,
-                      object.get(name) instanceof List<?> old ? old : List.of()));
-            }
-          }
-        });
+    patch.forEach((key, value) -> {
+      String name = key.substring(key.indexOf('/') + 1);
+      if (key.startsWith("$")
+          && value instanceof List<?> given
+          && fields.get(name) instanceof List<?> items) {
+        if (key.startsWith(DELETE)) {
+          Set<Object> deleted = new LinkedHashSet<>(given);
+          fields.put(name, items.stream().filter(item -> !deleted.contains(item)).toList());
+        } else if (key.startsWith(ORDER) && type != null && type.field(name) != null) {
+          fields.put(
+              name,
+              ordered(
+                  type.field(name).mergeKey().orElse(""),
+                  items,
+                  given,
+                  object.get(name) instanceof List<?> old ? old : List.of()));
+        }
+      }
+    });
     return Tree.from(fields);
   }
 
@@ -213,40 +211,37 @@ public final class MergePatch {
    * whole.
    */
   public static Tree interpreted(SchemaType type, Tree object, Tree patch) {
-    return patch.mapValues(
-        (key, value) -> {
-          SchemaField field = type == null ? null : type.field(key);
-          Object old = object.get(key);
-          if (key.startsWith("$")) {
-            return value;
-          } else if (old == null || old == Tree.Null.NULL) {
-            return withoutDirectives(value);
-          } else if (value instanceof Tree inner
-              && key.equals("selector")
-              && type != null
-              && type.name().equals("PodDisruptionBudgetSpec")) {
-            return inner.withDefault(DIRECTIVE, "replace");
-          } else if (value instanceof Tree inner) {
-            return interpreted(field == null ? null : field.type(), object.tree(key), inner);
-          } else if (field == null
-              || field.type() == null
-              || field.mergeKey().isEmpty()
-              || !(value instanceof List)) {
-            return value;
-          }
-          List<?> items = (List<?>) value;
-          String mergeKey = field.mergeKey().orElseThrow();
-          List<Tree> before = object.trees(key);
-          Map<Object, Integer> positions = positions(mergeKey, before);
-          return items.stream()
-              .map(
-                  item ->
-                      item instanceof Tree tree && positions.containsKey(tree.get(mergeKey))
-                          ? interpreted(
-                              field.type(), before.get(positions.get(tree.get(mergeKey))), tree)
-                          : item)
-              .toList();
-        });
+    return patch.mapValues((key, value) -> {
+      SchemaField field = type == null ? null : type.field(key);
+      Object old = object.get(key);
+      if (key.startsWith("$")) {
+        return value;
+      } else if (old == null || old == Tree.Null.NULL) {
+        return withoutDirectives(value);
+      } else if (value instanceof Tree inner
+          && key.equals("selector")
+          && type != null
+          && type.name().equals("PodDisruptionBudgetSpec")) {
+        return inner.withDefault(DIRECTIVE, "replace");
+      } else if (value instanceof Tree inner) {
+        return interpreted(field == null ? null : field.type(), object.tree(key), inner);
+      } else if (field == null
+          || field.type() == null
+          || field.mergeKey().isEmpty()
+          || !(value instanceof List)) {
+        return value;
+      }
+      List<?> items = (List<?>) value;
+      String mergeKey = field.mergeKey().orElseThrow();
+      List<Tree> before = object.trees(key);
+      Map<Object, Integer> positions = positions(mergeKey, before);
+      return items.stream()
+          .map(item ->
+              item instanceof Tree tree && positions.containsKey(tree.get(mergeKey))
+                  ? interpreted(field.type(), before.get(positions.get(tree.get(mergeKey))), tree)
+                  : item)
+          .toList();
+    });
   }
 
   private static Object withoutDirectives(Object value) {

@@ -28,9 +28,8 @@ public final class PatchForms {
   private static Tree difference(SchemaType type, Tree before, Tree after) {
     return before
         .putAll(after)
-        .mapValues(
-            (key, unused) ->
-                change(type == null ? null : type.field(key), before.get(key), after.get(key)));
+        .mapValues((key, unused) ->
+            change(type == null ? null : type.field(key), before.get(key), after.get(key)));
   }
 
   /** Returns the value of one field in a patch; null if it is unchanged. */

@@ -44,11 +44,10 @@ public record NetworkPolicies(ObjectCache objects) {
   public List<Tree> selecting(Tree pod, String direction) {
     Tree labels = labels(pod);
     return objects.in(ApiKind.NETWORK_POLICY, pod.namespace()).stream()
-        .filter(
-            policy ->
-                policy.texts("spec.policyTypes").contains(direction)
-                    && (!policy.has("spec.podSelector")
-                        || Selector.at(policy, "spec.podSelector").matches(labels)))
+        .filter(policy ->
+            policy.texts("spec.policyTypes").contains(direction)
+                && (!policy.has("spec.podSelector")
+                    || Selector.at(policy, "spec.podSelector").matches(labels)))
         .toList();
   }
 
@@ -90,27 +89,23 @@ public record NetworkPolicies(ObjectCache objects) {
       List<Tree> policies, String rules, String peers, End other, Predicate<Tree> hasPort) {
     return policies.isEmpty()
         || policies.stream()
-            .anyMatch(
-                policy ->
-                    policy.trees(rules).stream()
-                        .filter(hasPort)
-                        .anyMatch(
-                            rule ->
-                                !rule.has(peers)
-                                    || rule.trees(peers).stream()
-                                        .anyMatch(
-                                            peer -> isPeer(peer, policy.namespace(), other))));
+            .anyMatch(policy ->
+                policy.trees(rules).stream()
+                    .filter(hasPort)
+                    .anyMatch(rule ->
+                        !rule.has(peers)
+                            || rule.trees(peers).stream()
+                                .anyMatch(peer -> isPeer(peer, policy.namespace(), other))));
   }
 
   private static boolean hasPort(Tree rule, Tree target, String protocol, int port) {
     return !rule.has("ports")
         || rule.trees("ports").stream()
             .filter(one -> one.text("protocol").equals(protocol))
-            .anyMatch(
-                one -> {
-                  int first = one.has("port") ? Pods.port(target, one.get("port"), protocol) : port;
-                  return port >= first && port <= one.number("endPort", first);
-                });
+            .anyMatch(one -> {
+              int first = one.has("port") ? Pods.port(target, one.get("port"), protocol) : port;
+              return port >= first && port <= one.number("endPort", first);
+            });
   }
 
   private boolean isPeer(Tree peer, String namespace, End end) {

@@ -97,10 +97,9 @@ public final class ServiceRoutes {
     }
     return slices(service)
         .flatMap(slice -> slice.trees("endpoints").stream())
-        .filter(
-            one ->
-                !one.isOff("conditions.ready")
-                    && (parts.size() == 2 || one.text("hostname").equals(parts.get(2))))
+        .filter(one ->
+            !one.isOff("conditions.ready")
+                && (parts.size() == 2 || one.text("hostname").equals(parts.get(2))))
         .flatMap(one -> one.texts("addresses").stream())
         .toList();
   }
@@ -199,21 +198,18 @@ public final class ServiceRoutes {
 
   private List<Backend> backends(Tree service, Tree offered, boolean local, String condition) {
     return slices(service)
-        .flatMap(
-            slice ->
-                slice.trees("ports").stream()
-                    .filter(port -> port.text("name").equals(offered.text("name")))
-                    .flatMap(
-                        port ->
-                            slice.trees("endpoints").stream()
-                                .filter(
-                                    one ->
-                                        !one.isOff(condition)
-                                            && (!one.isOff("conditions.ready")
-                                                || one.flag("conditions.terminating"))
-                                            && (!local || one.text("nodeName").equals(node)))
-                                .flatMap(one -> one.texts("addresses").stream().limit(1))
-                                .map(address -> new Backend(address, port.count("port")))))
+        .flatMap(slice ->
+            slice.trees("ports").stream()
+                .filter(port -> port.text("name").equals(offered.text("name")))
+                .flatMap(port ->
+                    slice.trees("endpoints").stream()
+                        .filter(one ->
+                            !one.isOff(condition)
+                                && (!one.isOff("conditions.ready")
+                                    || one.flag("conditions.terminating"))
+                                && (!local || one.text("nodeName").equals(node)))
+                        .flatMap(one -> one.texts("addresses").stream().limit(1))
+                        .map(address -> new Backend(address, port.count("port")))))
         .toList();
   }
 

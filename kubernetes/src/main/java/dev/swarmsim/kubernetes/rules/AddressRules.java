@@ -92,20 +92,19 @@ final class AddressRules {
   /** Checks an address to which other nodes must be able to send traffic. */
   static void checkReachable(Part part) {
     checkAddress(part)
-        .ifPresent(
-            address -> {
-              part.invalidIf(
-                  address.address().signum() == 0, "may not be unspecified (" + part.text() + ")");
-              part.invalidIf(
-                  address.isIn("127.0.0.0/8", "::1/128"),
-                  "may not be in the loopback range (127.0.0.0/8, ::1/128)");
-              part.invalidIf(
-                  address.isIn("169.254.0.0/16", "fe80::/10"),
-                  "may not be in the link-local range (169.254.0.0/16, fe80::/10)");
-              part.invalidIf(
-                  address.isIn("224.0.0.0/24", "ff02::/16"),
-                  "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)");
-            });
+        .ifPresent(address -> {
+          part.invalidIf(
+              address.address().signum() == 0, "may not be unspecified (" + part.text() + ")");
+          part.invalidIf(
+              address.isIn("127.0.0.0/8", "::1/128"),
+              "may not be in the loopback range (127.0.0.0/8, ::1/128)");
+          part.invalidIf(
+              address.isIn("169.254.0.0/16", "fe80::/10"),
+              "may not be in the link-local range (169.254.0.0/16, fe80::/10)");
+          part.invalidIf(
+              address.isIn("224.0.0.0/24", "ff02::/16"),
+              "may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)");
+        });
   }
 
   /** Returns whether there is one address, or one of each family. */
@@ -133,23 +132,21 @@ final class AddressRules {
   /** Returns Kubernetes' warning about a range of IPv4 with bits beyond its prefix. */
   static List<String> rangeAdvice(Part part) {
     return range(part.text())
-        .filter(
-            range ->
-                range.bits() == 32
-                    && range.address().signum() > 0
-                    && range.address().getLowestSetBit() < 32 - range.prefix())
-        .map(
-            range -> {
-              long address = range.address().longValue();
-              int hostBits = 32 - range.prefix();
-              return "%s: CIDR value \"%s\" is ambiguous in this context (should be \"%s/%d\" or \"%s/32\"?)"
-                  .formatted(
-                      part.path(),
-                      part.text(),
-                      Addresses.format(address >> hostBits << hostBits),
-                      range.prefix(),
-                      Addresses.format(address));
-            })
+        .filter(range ->
+            range.bits() == 32
+                && range.address().signum() > 0
+                && range.address().getLowestSetBit() < 32 - range.prefix())
+        .map(range -> {
+          long address = range.address().longValue();
+          int hostBits = 32 - range.prefix();
+          return "%s: CIDR value \"%s\" is ambiguous in this context (should be \"%s/%d\" or \"%s/32\"?)"
+              .formatted(
+                  part.path(),
+                  part.text(),
+                  Addresses.format(address >> hostBits << hostBits),
+                  range.prefix(),
+                  Addresses.format(address));
+        })
         .stream()
         .toList();
   }

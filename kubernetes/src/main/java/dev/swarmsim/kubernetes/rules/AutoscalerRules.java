@@ -187,10 +187,9 @@ final class AutoscalerRules implements KindRules {
           errors.oneOf(at + ".type", policy.text("type"), List.of("Percent", "Pods"));
           Stream.of("value", "periodSeconds")
               .filter(field -> policy.number(field) <= 0)
-              .forEach(
-                  field ->
-                      errors.invalid(
-                          at + "." + field, policy.number(field), "must be greater than zero"));
+              .forEach(field ->
+                  errors.invalid(
+                      at + "." + field, policy.number(field), "must be greater than zero"));
           if (policy.number("periodSeconds") > 1800) {
             errors.invalid(
                 at + ".periodSeconds",

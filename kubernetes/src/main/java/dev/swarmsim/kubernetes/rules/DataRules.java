@@ -21,10 +21,9 @@ record DataRules(ApiKind kind) implements KindRules {
     Tree encoded =
         object
             .tree("stringData")
-            .mapValues(
-                (key, text) ->
-                    Base64.getEncoder()
-                        .encodeToString(text.toString().getBytes(StandardCharsets.UTF_8)));
+            .mapValues((key, text) ->
+                Base64.getEncoder()
+                    .encodeToString(text.toString().getBytes(StandardCharsets.UTF_8)));
     return object
         .withDefault("type", "Opaque")
         .without("stringData")
@@ -37,13 +36,12 @@ record DataRules(ApiKind kind) implements KindRules {
     FieldErrors errors = whole.errors();
     whole.immutable(old, "type");
     Stream.of("immutable", "data", "binaryData")
-        .forEach(
-            field ->
-                whole
-                    .at(field)
-                    .forbiddenIf(
-                        old.flag("immutable") && whole.changes(field, old),
-                        "field is immutable when `immutable` is set"));
+        .forEach(field ->
+            whole
+                .at(field)
+                .forbiddenIf(
+                    old.flag("immutable") && whole.changes(field, old),
+                    "field is immutable when `immutable` is set"));
     long bytes = 0;
     for (String field : List.of("data", "binaryData")) {
       Tree data = object.tree(field);

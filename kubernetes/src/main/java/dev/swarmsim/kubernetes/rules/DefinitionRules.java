@@ -45,10 +45,9 @@ final class DefinitionRules implements KindRules {
     List<String> own = names(definition.tree("spec.names"));
     Optional<String> taken =
         context.objects().all(ApiKind.DEFINITION).stream()
-            .filter(
-                other ->
-                    !other.name().equals(definition.name())
-                        && other.text("spec.group").equals(definition.text("spec.group")))
+            .filter(other ->
+                !other.name().equals(definition.name())
+                    && other.text("spec.group").equals(definition.text("spec.group")))
             .flatMap(other -> names(other.tree("status.acceptedNames")).stream())
             .filter(own::contains)
             .findFirst();
@@ -176,19 +175,18 @@ final class DefinitionRules implements KindRules {
           name.unique(names);
           version
               .tree("subresources.scale")
-              .forEach(
-                  (field, value) -> {
-                    String parent =
-                        field.startsWith("spec")
-                            ? "spec"
-                            : field.startsWith("status") ? "status" : "spec|status";
-                    if (!value.toString().matches("\\.(" + parent + ")\\.[\\w.-]{1,200}")) {
-                      errors.invalid(
-                          path + ".subresources.scale." + field,
-                          value,
-                          "should be a json path under ." + parent.replace("|", " or ."));
-                    }
-                  });
+              .forEach((field, value) -> {
+                String parent =
+                    field.startsWith("spec")
+                        ? "spec"
+                        : field.startsWith("status") ? "status" : "spec|status";
+                if (!value.toString().matches("\\.(" + parent + ")\\.[\\w.-]{1,200}")) {
+                  errors.invalid(
+                      path + ".subresources.scale." + field,
+                      value,
+                      "should be a json path under ." + parent.replace("|", " or ."));
+                }
+              });
         });
   }
 
@@ -199,9 +197,8 @@ final class DefinitionRules implements KindRules {
         definition.trees("spec.versions").stream().map(version -> version.text("name")).toList();
     old.texts("status.storedVersions").stream()
         .filter(stored -> !versions.contains(stored))
-        .forEach(
-            stored ->
-                errors.invalid("status.storedVersions", stored, "must appear in spec.versions"));
+        .forEach(stored ->
+            errors.invalid("status.storedVersions", stored, "must appear in spec.versions"));
   }
 
   private static void checkSchemas(Tree definition, Context context, FieldErrors errors) {
@@ -280,9 +277,8 @@ final class DefinitionRules implements KindRules {
     String fields = place.isEmpty() ? "" : "for specified object fields";
     schema
         .tree("properties")
-        .forEach(
-            (name, field) ->
-                checkSchema(field, path + ".properties[" + name + "]", fields, patterns, errors));
+        .forEach((name, field) ->
+            checkSchema(field, path + ".properties[" + name + "]", fields, patterns, errors));
     for (String part : List.of("items", "additionalProperties", "not")) {
       if (schema.has(part) && !(schema.get(part) instanceof Boolean)) {
         checkSchema(

@@ -86,12 +86,11 @@ final class IgnoredFields {
     if (!volume.has("ephemeral") && !AttachableDisk.isBuiltIn(volume.tree())) {
       volume.tree().keys().stream()
           .filter(source -> !VOLUMES.contains(source))
-          .forEach(
-              source ->
-                  warnings.add(
-                      volume.at(source).path()
-                          + ": swarmsim does not simulate this type of volume, and mounts an empty"
-                          + " directory"));
+          .forEach(source ->
+              warnings.add(
+                  volume.at(source).path()
+                      + ": swarmsim does not simulate this type of volume, and mounts an empty"
+                      + " directory"));
     }
   }
 

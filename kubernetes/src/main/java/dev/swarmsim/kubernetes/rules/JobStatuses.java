@@ -60,9 +60,8 @@ final class JobStatuses {
     if (job.has("spec.completions")) {
       Stream.of("completedIndexes", "failedIndexes")
           .filter(field -> status.changes(field, before))
-          .forEach(
-              field ->
-                  JobSpecs.checkIndexes(status.at(field), field, job.number("spec.completions")));
+          .forEach(field ->
+              JobSpecs.checkIndexes(status.at(field), field, job.number("spec.completions")));
     }
     status
         .at("completedIndexes")

@@ -82,31 +82,27 @@ public final class LimitRanges implements KindRules {
           ordered(path, checked, "default", "min", "default", errors);
           ordered(path, checked, "default", "default", "max", errors);
           amounts(item.tree(RATIO))
-              .forEach(
-                  (name, ratio) -> {
-                    if (ratio.compareTo(Quantity.of(1)) < 0) {
-                      errors.invalid(
-                          path + "." + RATIO + "[" + name + "]",
-                          ratio.toString(),
-                          "ratio " + ratio + " is less than 1");
-                    }
-                    if (item.tree("min").get(name) instanceof String min
-                        && item.tree("max").get(name) instanceof String max) {
-                      double most =
-                          Quantity.parse(max).amount().doubleValue()
-                              / Quantity.parse(min).amount().doubleValue();
-                      limit
-                          .at(RATIO)
-                          .key(name)
-                          .invalidIf(
-                              ratio.amount().doubleValue() > most,
-                              String.format(
-                                  Locale.ROOT,
-                                  "ratio %s is greater than max/min = %f",
-                                  ratio,
-                                  most));
-                    }
-                  });
+              .forEach((name, ratio) -> {
+                if (ratio.compareTo(Quantity.of(1)) < 0) {
+                  errors.invalid(
+                      path + "." + RATIO + "[" + name + "]",
+                      ratio.toString(),
+                      "ratio " + ratio + " is less than 1");
+                }
+                if (item.tree("min").get(name) instanceof String min
+                    && item.tree("max").get(name) instanceof String max) {
+                  double most =
+                      Quantity.parse(max).amount().doubleValue()
+                          / Quantity.parse(min).amount().doubleValue();
+                  limit
+                      .at(RATIO)
+                      .key(name)
+                      .invalidIf(
+                          ratio.amount().doubleValue() > most,
+                          String.format(
+                              Locale.ROOT, "ratio %s is greater than max/min = %f", ratio, most));
+                }
+              });
         });
   }
 
@@ -114,27 +110,23 @@ public final class LimitRanges implements KindRules {
       String path, Tree item, String blamed, String lower, String upper, FieldErrors errors) {
     Map<String, Quantity> high = amounts(item.tree(upper));
     amounts(item.tree(lower))
-        .forEach(
-            (name, low) -> {
-              if (high.containsKey(name) && low.compareTo(high.get(name)) > 0) {
-                errors.invalid(
-                    path + "." + blamed + "[" + name + "]",
-                    // For a default, Kubernetes shows the bound.
-                    item.tree(
-                            !blamed.equals("default")
-                                ? blamed
-                                : lower.equals("min") ? lower : upper)
-                        .value(name),
-                    "%s value %s is greater than %s value %s"
-                        .formatted(
-                            lower.replace("Request", " request"),
-                            low,
-                            lower.equals("defaultRequest") && upper.equals("default")
-                                ? "default limit"
-                                : upper.replace("Request", " request"),
-                            high.get(name)));
-              }
-            });
+        .forEach((name, low) -> {
+          if (high.containsKey(name) && low.compareTo(high.get(name)) > 0) {
+            errors.invalid(
+                path + "." + blamed + "[" + name + "]",
+                // For a default, Kubernetes shows the bound.
+                item.tree(!blamed.equals("default") ? blamed : lower.equals("min") ? lower : upper)
+                    .value(name),
+                "%s value %s is greater than %s value %s"
+                    .formatted(
+                        lower.replace("Request", " request"),
+                        low,
+                        lower.equals("defaultRequest") && upper.equals("default")
+                            ? "default limit"
+                            : upper.replace("Request", " request"),
+                        high.get(name)));
+          }
+        });
   }
 
   private static Map<String, Quantity> amounts(Tree texts) {
@@ -190,13 +182,12 @@ public final class LimitRanges implements KindRules {
         String type = item.text("type");
         if (kind == ApiKind.POD && type.equals("Container")) {
           Pods.allContainers(object)
-              .forEach(
-                  one ->
-                      check(
-                          item,
-                          amounts(one.tree("resources.requests")),
-                          amounts(one.tree("resources.limits")),
-                          problems));
+              .forEach(one ->
+                  check(
+                      item,
+                      amounts(one.tree("resources.requests")),
+                      amounts(one.tree("resources.limits")),
+                      problems));
         } else if (type.equals(kind.kind())) {
           boolean pod = kind == ApiKind.POD;
           check(
@@ -222,48 +213,38 @@ public final class LimitRanges implements KindRules {
       Set<String> problems) {
     String type = item.text("type");
     amounts(item.tree("min"))
-        .forEach(
-            (name, min) ->
-                beyond(-1, min, "request", requests.get(name))
-                    .or(() -> beyond(-1, min, "limit", limits.getOrDefault(name, min)))
-                    .ifPresent(
-                        how ->
-                            problems.add(
-                                "minimum %s usage per %s is %s%s"
-                                    .formatted(name, type, min, how))));
+        .forEach((name, min) ->
+            beyond(-1, min, "request", requests.get(name))
+                .or(() -> beyond(-1, min, "limit", limits.getOrDefault(name, min)))
+                .ifPresent(how ->
+                    problems.add(
+                        "minimum %s usage per %s is %s%s".formatted(name, type, min, how))));
     boolean claim = type.equals("PersistentVolumeClaim");
     amounts(item.tree("max"))
-        .forEach(
-            (name, max) ->
-                beyond(1, max, "limit", claim ? max : limits.get(name))
-                    .or(
-                        () ->
-                            beyond(
-                                1, max, "request", requests.getOrDefault(name, claim ? null : max)))
-                    .ifPresent(
-                        how ->
-                            problems.add(
-                                "maximum %s usage per %s is %s%s"
-                                    .formatted(name, type, max, how))));
+        .forEach((name, max) ->
+            beyond(1, max, "limit", claim ? max : limits.get(name))
+                .or(() ->
+                    beyond(1, max, "request", requests.getOrDefault(name, claim ? null : max)))
+                .ifPresent(how ->
+                    problems.add(
+                        "maximum %s usage per %s is %s%s".formatted(name, type, max, how))));
     amounts(claim ? Tree.EMPTY : item.tree(RATIO))
-        .forEach(
-            (name, max) -> {
-              double request = requests.getOrDefault(name, Quantity.ZERO).millis();
-              double limit = limits.getOrDefault(name, Quantity.ZERO).millis();
-              if (request == 0 || limit == 0 || limit / request * 1000 > max.millis()) {
-                problems.add(
-                    "%s max limit to request ratio per %s is %s, but %s"
-                        .formatted(
-                            name,
-                            type,
-                            max,
-                            request == 0 || limit == 0
-                                ? "no %s is specified or %1$s is 0"
-                                    .formatted(request == 0 ? "request" : "limit")
-                                : String.format(
-                                    Locale.ROOT, "provided ratio is %f", limit / request)));
-              }
-            });
+        .forEach((name, max) -> {
+          double request = requests.getOrDefault(name, Quantity.ZERO).millis();
+          double limit = limits.getOrDefault(name, Quantity.ZERO).millis();
+          if (request == 0 || limit == 0 || limit / request * 1000 > max.millis()) {
+            problems.add(
+                "%s max limit to request ratio per %s is %s, but %s"
+                    .formatted(
+                        name,
+                        type,
+                        max,
+                        request == 0 || limit == 0
+                            ? "no %s is specified or %1$s is 0"
+                                .formatted(request == 0 ? "request" : "limit")
+                            : String.format(Locale.ROOT, "provided ratio is %f", limit / request)));
+          }
+        });
   }
 
   /** Returns the end of the message if an amount is null, or on the wrong side of a bound. */

@@ -56,11 +56,10 @@ public final class MetadataRules {
   static void checkLabels(Part labels) {
     labels
         .tree()
-        .forEach(
-            (key, value) -> {
-              labels.showing(key).matches(NameRules::qualified);
-              labels.showing(value).matches(NameRules::labelValue);
-            });
+        .forEach((key, value) -> {
+          labels.showing(key).matches(NameRules::qualified);
+          labels.showing(value).matches(NameRules::labelValue);
+        });
   }
 
   static void checkAnnotations(Part annotations) {

@@ -79,18 +79,15 @@ final class NetworkPolicyRules implements KindRules {
   private static void checkBlock(Part block) {
     if (block.at("cidr").required()) {
       AddressRules.checkRange(block.at("cidr"))
-          .ifPresent(
-              range ->
-                  block.each(
-                      "except",
-                      hole ->
-                          AddressRules.checkRange(hole)
-                              .ifPresent(
-                                  inner ->
-                                      hole.invalidIf(
-                                          !range.contains(inner)
-                                              || inner.prefix() <= range.prefix(),
-                                          "must be a strict subset of `cidr`"))));
+          .ifPresent(range ->
+              block.each(
+                  "except",
+                  hole ->
+                      AddressRules.checkRange(hole)
+                          .ifPresent(inner ->
+                              hole.invalidIf(
+                                  !range.contains(inner) || inner.prefix() <= range.prefix(),
+                                  "must be a strict subset of `cidr`"))));
     }
   }
 

@@ -49,11 +49,8 @@ public final class PodAdmission implements KindRules {
                               Tree.of("apiVersion", "v1", "fieldPath", "metadata.namespace")))))));
   private static final List<Tree> TOLERATIONS =
       Stream.of(Nodes.NOT_READY, Nodes.UNREACHABLE)
-          .map(
-              key ->
-                  Nodes.taint(key, "NoExecute")
-                      .put("operator", "Exists")
-                      .put("tolerationSeconds", 300))
+          .map(key ->
+              Nodes.taint(key, "NoExecute").put("operator", "Exists").put("tolerationSeconds", 300))
           .toList();
 
   PodAdmission() {}
@@ -178,12 +175,11 @@ public final class PodAdmission implements KindRules {
         context
             .objects()
             .find(ApiKind.SERVICE_ACCOUNT, given.namespace(), name)
-            .orElseThrow(
-                () ->
-                    forbidden(
-                        given,
-                        "error looking up service account %s/%s: serviceaccount \"%2$s\" not found"
-                            .formatted(given.namespace(), name)));
+            .orElseThrow(() ->
+                forbidden(
+                    given,
+                    "error looking up service account %s/%s: serviceaccount \"%2$s\" not found"
+                        .formatted(given.namespace(), name)));
     Tree pod =
         given
             .with("spec.serviceAccountName", name)

@@ -147,12 +147,11 @@ final class PodAdvice {
   }
 
   private void volume(Part volume) {
-    VOLUMES.forEach(
-        (source, text) ->
-            add(
-                volume.has(source),
-                volume.at(source.replace("storageos", "storageOS")),
-                text.toString()));
+    VOLUMES.forEach((source, text) ->
+        add(
+            volume.has(source),
+            volume.at(source.replace("storageos", "storageOS")),
+            text.toString()));
     volume.ifSet(
         "ephemeral.volumeClaimTemplate.spec",
         claim -> warnings.addAll(StorageRules.claimAdvice(claim)));

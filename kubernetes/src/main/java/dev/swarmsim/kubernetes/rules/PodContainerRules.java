@@ -54,13 +54,12 @@ record PodContainerRules(Part spec, Map<String, Tree> volumes) {
             checkHooks(container);
           } else {
             Stream.concat(Stream.of("lifecycle"), PodDefaults.PROBES.stream())
-                .forEach(
-                    field ->
-                        container
-                            .at(field)
-                            .absentIf(
-                                true,
-                                "may not be set for init containers without restartPolicy=Always"));
+                .forEach(field ->
+                    container
+                        .at(field)
+                        .absentIf(
+                            true,
+                            "may not be set for init containers without restartPolicy=Always"));
           }
         });
   }

@@ -20,16 +20,15 @@ final class PodRules {
     Part spec = pod.at("spec");
     PodSpecRules.checkAnnotations(pod.at("metadata.annotations"));
     PodSpecRules.check(spec, pod.tree().name());
-    CONTAINERS.forEach(
-        list ->
-            spec.each(
-                list,
-                container ->
-                    container
-                        .at("image")
-                        .invalidIf(
-                            !container.at("image").is(container.text("image").strip()),
-                            "must not have leading or trailing whitespace")));
+    CONTAINERS.forEach(list ->
+        spec.each(
+            list,
+            container ->
+                container
+                    .at("image")
+                    .invalidIf(
+                        !container.at("image").is(container.text("image").strip()),
+                        "must not have leading or trailing whitespace")));
     if (old.isEmpty()) {
       spec.at("ephemeralContainers").absentIf(true, "cannot be set on create");
       spec.at("nodeName")
@@ -139,10 +138,9 @@ final class PodRules {
   static String difference(Tree before, Tree after) {
     return before.putAll(after).keys().stream()
         .filter(key -> !Objects.equals(before.get(key), after.get(key)))
-        .map(
-            key ->
-                "- \"%s\": %s\n+ \"%1$s\": %s\n"
-                    .formatted(key, TreeJson.of(before.get(key)), TreeJson.of(after.get(key))))
+        .map(key ->
+            "- \"%s\": %s\n+ \"%1$s\": %s\n"
+                .formatted(key, TreeJson.of(before.get(key)), TreeJson.of(after.get(key))))
         .collect(Collectors.joining());
   }
 
@@ -161,14 +159,12 @@ final class PodRules {
     checkAddresses(status.at("podIPs"), "PodIP");
     status.at("hostIPs").items().stream()
         .limit(1)
-        .forEach(
-            first ->
-                first
-                    .at("ip")
-                    .asText()
-                    .invalidIf(
-                        !first.text("ip").equals(status.text("hostIP")),
-                        "must be equal to `hostIP`"));
+        .forEach(first ->
+            first
+                .at("ip")
+                .asText()
+                .invalidIf(
+                    !first.text("ip").equals(status.text("hostIP")), "must be equal to `hostIP`"));
     checkAddresses(status.at("hostIPs"), "HostIP");
   }
 

@@ -76,10 +76,9 @@ final class PodSpecRules {
     if (spec.tree().isOff("hostUsers")) {
       Stream.of("hostNetwork", "hostPID", "hostIPC")
           .filter(spec::flag)
-          .forEach(
-              field ->
-                  spec.at(field.equals("hostNetwork") ? field : field.replace("host", "Host"))
-                      .forbiddenIf(true, "when `hostUsers` is false"));
+          .forEach(field ->
+              spec.at(field.equals("hostNetwork") ? field : field.replace("host", "Host"))
+                  .forbiddenIf(true, "when `hostUsers` is false"));
     }
     spec.optional("serviceAccountName", NameRules::subdomain);
     spec.optional("nodeName", NameRules::subdomain);

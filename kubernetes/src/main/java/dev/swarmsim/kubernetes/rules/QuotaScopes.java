@@ -38,9 +38,8 @@ public final class QuotaScopes {
   private static boolean isBestEffort(Tree pod) {
     return Stream.of("requests", "limits")
         .map(part -> Pods.resources(pod, part))
-        .flatMap(
-            amounts ->
-                Stream.of("cpu", "memory").map(name -> amounts.getOrDefault(name, Quantity.ZERO)))
+        .flatMap(amounts ->
+            Stream.of("cpu", "memory").map(name -> amounts.getOrDefault(name, Quantity.ZERO)))
         .allMatch(amount -> amount.amount().signum() == 0);
   }
 

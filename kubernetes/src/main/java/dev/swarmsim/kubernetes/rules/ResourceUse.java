@@ -26,10 +26,9 @@ public final class ResourceUse {
       case POD -> {
         use.putAll(Pods.resources(object, "requests"));
         List.of("requests", "limits")
-            .forEach(
-                part ->
-                    Pods.resources(object, part)
-                        .forEach((name, amount) -> use.put(part + "." + name, amount)));
+            .forEach(part ->
+                Pods.resources(object, part)
+                    .forEach((name, amount) -> use.put(part + "." + name, amount)));
       }
       case SERVICE -> {
         use.put(

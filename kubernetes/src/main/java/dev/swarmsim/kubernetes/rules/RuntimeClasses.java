@@ -55,15 +55,13 @@ final class RuntimeClasses {
           pod, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
     }
     type.tree("scheduling.nodeSelector")
-        .forEach(
-            (key, value) -> {
-              if (pod.tree("spec.nodeSelector").get(key) instanceof String own
-                  && !own.equals(value)) {
-                throw PodAdmission.forbidden(
-                    pod,
-                    "conflict: runtimeClass.scheduling.nodeSelector[%s] = %s; pod.spec.nodeSelector[%1$s] = %s"
-                        .formatted(key, value, own));
-              }
-            });
+        .forEach((key, value) -> {
+          if (pod.tree("spec.nodeSelector").get(key) instanceof String own && !own.equals(value)) {
+            throw PodAdmission.forbidden(
+                pod,
+                "conflict: runtimeClass.scheduling.nodeSelector[%s] = %s; pod.spec.nodeSelector[%1$s] = %s"
+                    .formatted(key, value, own));
+          }
+        });
   }
 }

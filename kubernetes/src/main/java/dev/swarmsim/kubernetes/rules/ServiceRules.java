@@ -116,10 +116,9 @@ final class ServiceRules implements KindRules {
                   port.withDefault(
                       "nodePort",
                       old.trees("spec.ports").stream()
-                          .filter(
-                              one ->
-                                  one.text("name").equals(port.text("name"))
-                                      && !used.contains(one.get("nodePort")))
+                          .filter(one ->
+                              one.text("name").equals(port.text("name"))
+                                  && !used.contains(one.get("nodePort")))
                           .findFirst()
                           .map(one -> one.get("nodePort"))
                           .orElse(null)));
@@ -164,11 +163,10 @@ final class ServiceRules implements KindRules {
         : service.edit(
             "spec",
             spec ->
-                spec.mapValues(
-                    (field, value) ->
-                        List.of(fields).contains(field) && value.equals(old.tree("spec").get(field))
-                            ? null
-                            : value));
+                spec.mapValues((field, value) ->
+                    List.of(fields).contains(field) && value.equals(old.tree("spec").get(field))
+                        ? null
+                        : value));
   }
 
   @Override

@@ -72,11 +72,10 @@ public final class StorageRules {
   private static void checkModes(Part modes) {
     modes
         .items()
-        .forEach(
-            mode ->
-                modes
-                    .showing(mode.value())
-                    .oneOf("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"));
+        .forEach(mode ->
+            modes
+                .showing(mode.value())
+                .oneOf("ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"));
     List<String> names = modes.items().stream().map(Part::text).toList();
     modes.forbiddenIf(
         names.contains("ReadWriteOncePod")
@@ -260,11 +259,10 @@ public final class StorageRules {
     private static Tree source(Tree volume) {
       return volume
           .tree("spec")
-          .mapValues(
-              (name, value) ->
-                  SchemaTable.type("PersistentVolumeSpec").field(name).number().contains(".")
-                      ? value
-                      : null)
+          .mapValues((name, value) ->
+              SchemaTable.type("PersistentVolumeSpec").field(name).number().contains(".")
+                  ? value
+                  : null)
           .without("csi.controllerExpandSecretRef");
     }
 
@@ -316,12 +314,11 @@ public final class StorageRules {
             }
           });
       Stream.of("parameters", "provisioner", "reclaimPolicy")
-          .forEach(
-              field ->
-                  type.at(field)
-                      .forbiddenIf(
-                          !old.isEmpty() && type.changes(field, old),
-                          "updates to " + field + " are forbidden."));
+          .forEach(field ->
+              type.at(field)
+                  .forbiddenIf(
+                      !old.isEmpty() && type.changes(field, old),
+                      "updates to " + field + " are forbidden."));
       type.immutable(old, "volumeBindingMode");
     }
 

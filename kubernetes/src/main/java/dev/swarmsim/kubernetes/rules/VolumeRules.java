@@ -62,10 +62,8 @@ final class VolumeRules {
   static void checkSource(SchemaType type, Part volume) {
     List<String> sources =
         volume.tree().keys().stream()
-            .filter(
-                key ->
-                    type.field(key).number().contains(".")
-                        && volume.tree().get(key) instanceof Tree)
+            .filter(key ->
+                type.field(key).number().contains(".") && volume.tree().get(key) instanceof Tree)
             .sorted(
                 Comparator.comparingInt(
                     key -> ORDER.contains(key) ? ORDER.indexOf(key) : ORDER.size()))
@@ -246,11 +244,8 @@ final class VolumeRules {
     metadata
         .tree()
         .keys()
-        .forEach(
-            field ->
-                metadata
-                    .at(field)
-                    .forbiddenIf(!field.matches("labels|annotations"), "cannot be set"));
+        .forEach(field ->
+            metadata.at(field).forbiddenIf(!field.matches("labels|annotations"), "cannot be set"));
     StorageRules.checkClaimSpec(template.at("spec"));
   }
 }

@@ -84,9 +84,8 @@ record WebhookRules(ApiKind kind) implements KindRules {
                 "the timeout value must be between 1 and 30 seconds");
           }
           Stream.of("namespaceSelector", "objectSelector")
-              .forEach(
-                  field ->
-                      MetadataRules.checkSelector(path + "." + field, hook.tree(field), errors));
+              .forEach(field ->
+                  MetadataRules.checkSelector(path + "." + field, hook.tree(field), errors));
           if (hook.has("clientConfig.url") == hook.has("clientConfig.service")) {
             errors.required(path + ".clientConfig", "exactly one of url or service is required");
           } else {

@@ -130,13 +130,12 @@ final class WorkloadSpecs {
     List<Tree> volumes =
         Stream.concat(
                 claims.stream()
-                    .map(
-                        name ->
-                            Tree.of(
-                                "name",
-                                name,
-                                "persistentVolumeClaim",
-                                Tree.of("claimName", name.isEmpty() ? null : name))),
+                    .map(name ->
+                        Tree.of(
+                            "name",
+                            name,
+                            "persistentVolumeClaim",
+                            Tree.of("claimName", name.isEmpty() ? null : name))),
                 spec.trees("template.spec.volumes").stream()
                     .filter(volume -> !claims.contains(volume.text("name"))))
             .toList();

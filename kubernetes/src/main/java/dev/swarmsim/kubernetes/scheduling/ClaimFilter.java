@@ -44,30 +44,25 @@ final class ClaimFilter {
         claims.stream()
             .filter(claim -> !VolumeMatching.isBound(claim))
             .sorted(Comparator.comparing(VolumeMatching::requested))
-            .map(
-                claim ->
-                    new Unbound(
-                        claim,
-                        selectedNode(claim).isEmpty()
-                            ? cluster.volumes.candidates(claim)
-                            : List.of()))
+            .map(claim ->
+                new Unbound(
+                    claim,
+                    selectedNode(claim).isEmpty() ? cluster.volumes.candidates(claim) : List.of()))
             .toList();
     this.taken =
         claims.stream()
-            .anyMatch(
-                claim ->
-                    claim.texts("spec.accessModes").contains("ReadWriteOncePod")
-                        && cluster.isUsed(claim));
+            .anyMatch(claim ->
+                claim.texts("spec.accessModes").contains("ReadWriteOncePod")
+                    && cluster.isUsed(claim));
   }
 
   /** A claim that does not exist has no uid. */
   private Stream<Tree> claims(Tree user) {
     return Pods.claims(user).stream()
-        .map(
-            name ->
-                objects
-                    .find(ApiKind.CLAIM, user.namespace(), name)
-                    .orElseGet(() -> ApiKind.CLAIM.named("", name)));
+        .map(name ->
+            objects
+                .find(ApiKind.CLAIM, user.namespace(), name)
+                .orElseGet(() -> ApiKind.CLAIM.named("", name)));
   }
 
   private Tree volume(Tree claim) {
@@ -138,9 +133,8 @@ final class ClaimFilter {
       choices.put(
           one.claim(),
           one.candidates().stream()
-              .filter(
-                  volume ->
-                      VolumeMatching.isAt(volume, node.node) && !choices.containsValue(volume))
+              .filter(volume ->
+                  VolumeMatching.isAt(volume, node.node) && !choices.containsValue(volume))
               .findFirst()
               .orElse(Tree.EMPTY));
     }
@@ -164,13 +158,11 @@ final class ClaimFilter {
   private static boolean isInZone(Tree volume, NodeLoad node) {
     return Nodes.zone(node.node).isEmpty()
         || TOPOLOGY.stream()
-            .allMatch(
-                level -> {
-                  String allowed = Nodes.topology(volume, level);
-                  return allowed.isEmpty()
-                      || List.of(allowed.split("__", -1))
-                          .contains(Nodes.topology(node.node, level));
-                });
+            .allMatch(level -> {
+              String allowed = Nodes.topology(volume, level);
+              return allowed.isEmpty()
+                  || List.of(allowed.split("__", -1)).contains(Nodes.topology(node.node, level));
+            });
   }
 
   /** Returns whether a CSI driver would have to attach more volumes than its CSINode allows. */
@@ -189,14 +181,13 @@ final class ClaimFilter {
 
   private List<String> attachments(Tree user, Tree driver) {
     return claims(user)
-        .filter(
-            claim ->
-                driver
-                    .text("name")
-                    .equals(
-                        volume(claim).isEmpty()
-                            ? VolumeMatching.storageClass(claim, objects).text("provisioner")
-                            : volume(claim).text("spec.csi.driver")))
+        .filter(claim ->
+            driver
+                .text("name")
+                .equals(
+                    volume(claim).isEmpty()
+                        ? VolumeMatching.storageClass(claim, objects).text("provisioner")
+                        : volume(claim).text("spec.csi.driver")))
         .map(claim -> volume(claim).text("spec.csi.volumeHandle", claim.key()))
         .toList();
   }
@@ -208,22 +199,19 @@ final class ClaimFilter {
    */
   void bind(NodeLoad node, VolumeMatching volumes, SyncPlan plan, Runnable failed) {
     choices(node)
-        .forEach(
-            (claim, volume) -> {
-              if (!volume.isEmpty()) {
-                volumes.reserve(volume, claim, plan, failed);
-              } else if (selectedNode(claim).isEmpty()) {
-                plan.send(
-                        ApiRequest.update(
-                            ApiKind.CLAIM,
-                            claim.withAnnotation(StorageRules.SELECTED_NODE, node.name)))
-                    .next(
-                        result -> {
-                          if (!result.succeeded()) {
-                            failed.run();
-                          }
-                        });
-              }
-            });
+        .forEach((claim, volume) -> {
+          if (!volume.isEmpty()) {
+            volumes.reserve(volume, claim, plan, failed);
+          } else if (selectedNode(claim).isEmpty()) {
+            plan.send(
+                    ApiRequest.update(
+                        ApiKind.CLAIM, claim.withAnnotation(StorageRules.SELECTED_NODE, node.name)))
+                .next(result -> {
+                  if (!result.succeeded()) {
+                    failed.run();
+                  }
+                });
+          }
+        });
   }
 }

@@ -57,11 +57,10 @@ public final class PlacementModel {
     return !Nodes.tolerates(spec, Nodes.taints(node))
         || !Nodes.isSelected(spec, node)
         || Stream.of("podAffinity", "podAntiAffinity")
-            .anyMatch(
-                part ->
-                    spec.tree("affinity")
-                        .tree(part)
-                        .has("requiredDuringSchedulingIgnoredDuringExecution"))
+            .anyMatch(part ->
+                spec.tree("affinity")
+                    .tree(part)
+                    .has("requiredDuringSchedulingIgnoredDuringExecution"))
         || spec.trees("topologySpreadConstraints").stream()
             .anyMatch(one -> one.text("whenUnsatisfiable").equals("DoNotSchedule"));
   }
@@ -107,12 +106,11 @@ public final class PlacementModel {
     var filters = new NodeFilters(demand, cluster, objects);
     return filters
         .obstacle()
-        .or(
-            () ->
-                filters.candidates().stream().anyMatch(node -> filters.refusal(node) == null)
-                    ? Optional.empty()
-                    : Optional.of(
-                        "no node is available: " + String.join(", ", unplaced(demand).reasons())));
+        .or(() ->
+            filters.candidates().stream().anyMatch(node -> filters.refusal(node) == null)
+                ? Optional.empty()
+                : Optional.of(
+                    "no node is available: " + String.join(", ", unplaced(demand).reasons())));
   }
 
   /** Adds a pod if it has a node, and returns whether it has. */

@@ -37,12 +37,11 @@ final class PodAffinity {
         selected(term, cluster, objects).forEach(pods -> rivals.addPods(term.key(), pods, 1));
       }
     }
-    cluster.forEachTerm(
-        (term, pods) -> {
-          if (term.repels() && term.selects(demand.pod(), objects)) {
-            repelling.addPods(term.key(), pods, 1);
-          }
-        });
+    cluster.forEachTerm((term, pods) -> {
+      if (term.repels() && term.selects(demand.pod(), objects)) {
+        repelling.addPods(term.key(), pods, 1);
+      }
+    });
   }
 
   private static List<Map<NodeLoad, Integer>> selected(
@@ -75,12 +74,11 @@ final class PodAffinity {
             .forEach(pods -> weights.addPods(term.key(), pods, term.weight()));
       }
     }
-    cluster.forEachTerm(
-        (term, pods) -> {
-          if (!term.repels() && term.selects(demand.pod(), objects)) {
-            weights.addPods(term.key(), pods, term.weight());
-          }
-        });
+    cluster.forEachTerm((term, pods) -> {
+      if (!term.repels() && term.selects(demand.pod(), objects)) {
+        weights.addPods(term.key(), pods, term.weight());
+      }
+    });
     long[] sums = NodeScores.each(nodes, weights::at);
     long least = Arrays.stream(sums).min().orElseThrow();
     Arrays.setAll(sums, i -> sums[i] - least);

@@ -234,15 +234,14 @@ public final class PodScheduler implements Controller {
                 "binding",
                 binding,
                 Tree.EMPTY))
-        .then(
-            result -> {
-              if (!result.succeeded()) {
-                queue.retry(pod.key());
-                return Optional.empty();
-              }
-              return Optional.of(
-                  Notice.normal(
-                      pod, "Scheduled", "Successfully assigned " + pod.key() + " to " + node.name));
-            });
+        .then(result -> {
+          if (!result.succeeded()) {
+            queue.retry(pod.key());
+            return Optional.empty();
+          }
+          return Optional.of(
+              Notice.normal(
+                  pod, "Scheduled", "Successfully assigned " + pod.key() + " to " + node.name));
+        });
   }
 }

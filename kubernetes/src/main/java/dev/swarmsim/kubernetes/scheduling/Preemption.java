@@ -53,13 +53,10 @@ record Preemption(NodeLoad node, List<Victim> victims, int violations) {
   /** Returns whether a pod that was preempted for a higher priority is still on a node. */
   static boolean isUnderWay(NodeLoad node, long priority) {
     return node.pods.values().stream()
-        .anyMatch(
-            other ->
-                other.priority() < priority
-                    && other.pod().isDeleting()
-                    && Conditions.find(other.pod(), "DisruptionTarget")
-                        .text("reason")
-                        .equals(REASON));
+        .anyMatch(other ->
+            other.priority() < priority
+                && other.pod().isDeleting()
+                && Conditions.find(other.pod(), "DisruptionTarget").text("reason").equals(REASON));
   }
 
   /**

@@ -167,12 +167,11 @@ final class TopologySpread {
       String key, List<Map<NodeLoad, Integer>> groups, Predicate<NodeLoad> eligible) {
     var counts = new DomainSums();
     for (Map<NodeLoad, Integer> group : groups) {
-      group.forEach(
-          (node, count) -> {
-            if (eligible.test(node)) {
-              counts.add(key, node, count);
-            }
-          });
+      group.forEach((node, count) -> {
+        if (eligible.test(node)) {
+          counts.add(key, node, count);
+        }
+      });
     }
     return counts;
   }

@@ -131,12 +131,11 @@ public final class OpenApi {
   private Tree schema(SchemaType type) {
     var properties = new TreeMap<String, Object>();
     type.fields()
-        .forEach(
-            field ->
-                properties.put(
-                    field.name(),
-                    property(field)
-                        .put("description", DESCRIPTIONS.get(type.name() + "." + field.name()))));
+        .forEach(field ->
+            properties.put(
+                field.name(),
+                property(field)
+                    .put("description", DESCRIPTIONS.get(type.name() + "." + field.name()))));
     List<String> required =
         type.fields().stream()
             .filter(field -> field.flags().has("required"))

@@ -117,11 +117,10 @@ public final class TreeDecoder {
         if (!(value instanceof Tree map)) {
           throw mismatch(owner, value, "map[string]" + goType(field));
         }
-        yield map.mapValues(
-            (key, item) ->
-                field.element().equals("Quantity") && !keepsZeros
-                    ? inThousandths(element(owner, field, item).toString())
-                    : element(owner, field, item));
+        yield map.mapValues((key, item) ->
+            field.element().equals("Quantity") && !keepsZeros
+                ? inThousandths(element(owner, field, item).toString())
+                : element(owner, field, item));
       }
       case LIST -> {
         if (!(value instanceof List<?> list)) {

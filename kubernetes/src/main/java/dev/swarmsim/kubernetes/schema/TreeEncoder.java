@@ -43,13 +43,12 @@ public final class TreeEncoder {
       text.append('[');
       // A stateful set's claim templates are whole objects.
       boolean whole = type.name().equals("PersistentVolumeClaim");
-      items.forEach(
-          item ->
-              write(
-                  type,
-                  whole ? ApiKind.CLAIM.typed((Tree) item) : (Tree) item,
-                  whole,
-                  TreeJson.separate(text)));
+      items.forEach(item ->
+          write(
+              type,
+              whole ? ApiKind.CLAIM.typed((Tree) item) : (Tree) item,
+              whole,
+              TreeJson.separate(text)));
       text.append(']');
     } else {
       TreeJson.write(value, text);

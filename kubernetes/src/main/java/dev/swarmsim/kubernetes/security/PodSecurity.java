@@ -36,10 +36,9 @@ public record PodSecurity(ObjectCache objects) {
       return List.of();
     } else if (kind == ApiKind.POD) {
       rejection(object.namespace(), pod)
-          .ifPresent(
-              cause -> {
-                throw ApiError.forbidden(kind, object.name(), cause);
-              });
+          .ifPresent(cause -> {
+            throw ApiError.forbidden(kind, object.name(), cause);
+          });
     }
     return message("would violate", pod, SecurityLevel.warned(namespace(object.namespace())))
         .stream()
@@ -92,9 +91,8 @@ public record PodSecurity(ObjectCache objects) {
       PodStandards.violations(pod, level).stream()
           .map(PodStandards.Violation::rule)
           .reduce((earlier, next) -> earlier + ", " + next)
-          .ifPresent(
-              rules ->
-                  podsByRules.computeIfAbsent(rules, unused -> new ArrayList<>()).add(pod.name()));
+          .ifPresent(rules ->
+              podsByRules.computeIfAbsent(rules, unused -> new ArrayList<>()).add(pod.name()));
     }
     return podsByRules.isEmpty()
         ? List.of()

@@ -298,11 +298,10 @@ public final class PodStandards {
     report(
         "seLinuxOptions",
         clause(
-            setters(
-                one ->
-                    forbidden.test(one.text("seLinuxOptions.type"))
-                        || one.has("seLinuxOptions.user")
-                        || one.has("seLinuxOptions.role")),
+            setters(one ->
+                forbidden.test(one.text("seLinuxOptions.type"))
+                    || one.has("seLinuxOptions.user")
+                    || one.has("seLinuxOptions.role")),
             "set forbidden securityContext.seLinuxOptions: "
                 + joined("; ", Stream.concat(Stream.of(types), fields))));
   }

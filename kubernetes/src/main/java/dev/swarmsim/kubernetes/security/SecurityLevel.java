@@ -46,9 +46,8 @@ record SecurityLevel(String name, String version) {
       String path = "metadata.labels[" + PREFIX + mode;
       label(namespace, mode)
           .filter(name -> !NAMES.contains(name))
-          .ifPresent(
-              name ->
-                  errors.invalid(path + "]", name, "must be one of " + String.join(", ", NAMES)));
+          .ifPresent(name ->
+              errors.invalid(path + "]", name, "must be one of " + String.join(", ", NAMES)));
       label(namespace, mode + "-version")
           .filter(VERSION.asMatchPredicate().negate())
           .ifPresent(

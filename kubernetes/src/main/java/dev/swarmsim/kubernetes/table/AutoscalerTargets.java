@@ -16,11 +16,10 @@ public final class AutoscalerTargets {
     List<Tree> metrics = scaler.trees("spec.metrics");
     List<Tree> statuses = scaler.trees("status.currentMetrics");
     return IntStream.range(0, Math.min(MAX_LISTED, metrics.size()))
-            .mapToObj(
-                i ->
-                    of(
-                        source(metrics.get(i)),
-                        i < statuses.size() ? source(statuses.get(i)) : Tree.EMPTY))
+            .mapToObj(i ->
+                of(
+                    source(metrics.get(i)),
+                    i < statuses.size() ? source(statuses.get(i)) : Tree.EMPTY))
             .collect(Collectors.joining(", "))
         + (metrics.size() > MAX_LISTED ? " + " + (metrics.size() - MAX_LISTED) + " more..." : "");
   }

@@ -132,10 +132,8 @@ public final class KindColumns {
   private String subjects(String kind) {
     return object.trees("subjects").stream()
         .filter(one -> one.text("kind").equals(kind))
-        .map(
-            one ->
-                (kind.equals("ServiceAccount") ? one.text("namespace") + "/" : "")
-                    + one.text("name"))
+        .map(one ->
+            (kind.equals("ServiceAccount") ? one.text("namespace") + "/" : "") + one.text("name"))
         .collect(Collectors.joining(", "));
   }
 

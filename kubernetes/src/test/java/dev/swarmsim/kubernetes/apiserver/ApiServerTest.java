@@ -39,11 +39,9 @@ class ApiServerTest {
   void concurrentPatchesAreAllKept() {
     Tree stored = server.create(map("a"));
     List.of("x", "y", "z")
-        .forEach(
-            key ->
-                server.send(
-                    ApiRequest.patch(MAP, stored, Tree.EMPTY.with("data." + key, "1")),
-                    result -> {}));
+        .forEach(key ->
+            server.send(
+                ApiRequest.patch(MAP, stored, Tree.EMPTY.with("data." + key, "1")), result -> {}));
     server.pass(1);
     assertEquals(
         List.of("x", "y", "z"),

@@ -83,11 +83,10 @@ class DaemonSetControllerTest {
     return Workloads.describe(
         sync.requests().stream()
             .filter(one -> one.kind() == ApiKind.POD)
-            .map(
-                one ->
-                    one.name().isEmpty()
-                        ? "create on " + Nodes.pinned(one.tree().tree("spec"))
-                        : "delete " + one.name()));
+            .map(one ->
+                one.name().isEmpty()
+                    ? "create on " + Nodes.pinned(one.tree().tree("spec"))
+                    : "delete " + one.name()));
   }
 
   @ParameterizedTest

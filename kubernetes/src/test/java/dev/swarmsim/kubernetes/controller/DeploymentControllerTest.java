@@ -95,11 +95,10 @@ class DeploymentControllerTest {
     return Workloads.describe(
         sync.requests().stream()
             .filter(one -> one.kind() == ApiKind.REPLICA_SET)
-            .map(
-                one ->
-                    (one.name().isEmpty() ? "created" : one.name())
-                        + " "
-                        + one.tree().number("spec.replicas")));
+            .map(one ->
+                (one.name().isEmpty() ? "created" : one.name())
+                    + " "
+                    + one.tree().number("spec.replicas")));
   }
 
   private Tree progressing() {

@@ -106,15 +106,13 @@ class EndpointSliceControllerTest {
     slice(
         "ports: [{port: 80, targetPort: http}]",
         Stream.of(1, 2, 3)
-            .map(
-                i ->
-                    backend("" + i)
-                        .edit(
-                            "spec.containers",
-                            one ->
-                                one.plus(
-                                    "ports",
-                                    Tree.of("name", "http", "containerPort", 8080 + i % 2))))
+            .map(i ->
+                backend("" + i)
+                    .edit(
+                        "spec.containers",
+                        one ->
+                            one.plus(
+                                "ports", Tree.of("name", "http", "containerPort", 8080 + i % 2))))
             .toArray(Tree[]::new));
     assertEquals(
         List.of(2, 1),

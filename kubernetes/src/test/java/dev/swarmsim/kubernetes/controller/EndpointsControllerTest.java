@@ -35,13 +35,12 @@ class EndpointsControllerTest {
   private static String subsets(Tree endpoints) {
     return describe(
         endpoints.trees("subsets").stream()
-            .map(
-                one ->
-                    one.trees("ports").stream().map(port -> port.number("port")).toList()
-                        + " "
-                        + names(one, "addresses")
-                        + " "
-                        + names(one, "notReadyAddresses")));
+            .map(one ->
+                one.trees("ports").stream().map(port -> port.number("port")).toList()
+                    + " "
+                    + names(one, "addresses")
+                    + " "
+                    + names(one, "notReadyAddresses")));
   }
 
   private static List<String> names(Tree subset, String field) {

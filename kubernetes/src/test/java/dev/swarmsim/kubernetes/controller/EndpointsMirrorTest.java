@@ -52,16 +52,12 @@ class EndpointsMirrorTest {
         expected,
         describe(
             sync.requests().stream()
-                .map(
-                    request ->
-                        request.tree().trees("endpoints").stream()
-                            .map(
-                                one ->
-                                    one.texts("addresses").getFirst()
-                                        + " "
-                                        + one.flag("conditions.ready"))
-                            .toList()
-                            .toString())));
+                .map(request ->
+                    request.tree().trees("endpoints").stream()
+                        .map(one ->
+                            one.texts("addresses").getFirst() + " " + one.flag("conditions.ready"))
+                        .toList()
+                        .toString())));
   }
 
   @Test

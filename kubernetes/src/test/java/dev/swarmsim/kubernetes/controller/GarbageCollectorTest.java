@@ -55,17 +55,16 @@ class GarbageCollectorTest {
   private String outcome() {
     return describe(
         sync.requests().stream()
-            .map(
-                request ->
-                    switch (request.verb()) {
-                      case DELETE -> request.tree().text("propagationPolicy");
-                      case UPDATE ->
-                          "keeps "
-                              + request.tree().trees(Owners.PATH).stream()
-                                  .map(one -> one.text("name"))
-                                  .toList();
-                      default -> "reads " + request.name();
-                    }));
+            .map(request ->
+                switch (request.verb()) {
+                  case DELETE -> request.tree().text("propagationPolicy");
+                  case UPDATE ->
+                      "keeps "
+                          + request.tree().trees(Owners.PATH).stream()
+                              .map(one -> one.text("name"))
+                              .toList();
+                  default -> "reads " + request.name();
+                }));
   }
 
   @ParameterizedTest

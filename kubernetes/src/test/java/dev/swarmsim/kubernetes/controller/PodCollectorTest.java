@@ -126,10 +126,8 @@ class PodCollectorTest {
     sync.given(node("a", ""), backend("9 failed")).removed(backend("9")).takeQueued();
     items(pods).stream()
         .map(ClusterObjects::backend)
-        .forEach(
-            pod ->
-                sync.given(
-                    pod.with("status.reason", pod.name().equals(evicted) ? "Evicted" : null)));
+        .forEach(pod ->
+            sync.given(pod.with("status.reason", pod.name().equals(evicted) ? "Evicted" : null)));
     assertEquals(expected, collect(ClusterObjects::missing), claim);
   }
 }

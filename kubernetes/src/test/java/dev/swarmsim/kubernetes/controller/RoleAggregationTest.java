@@ -56,11 +56,10 @@ class RoleAggregationTest {
         after,
         describe(
             sync.requests().stream()
-                .map(
-                    request ->
-                        request.tree().trees("rules").stream()
-                            .map(rule -> rule.texts("resources").getFirst())
-                            .collect(Collectors.joining(" ")))),
+                .map(request ->
+                    request.tree().trees("rules").stream()
+                        .map(rule -> rule.texts("resources").getFirst())
+                        .collect(Collectors.joining(" ")))),
         claim);
   }
 

@@ -167,14 +167,13 @@ class SliceWriterTest {
   void eachSliceKeepsItsPorts() {
     sync.given(service("ports: [{port: 80, targetPort: http}]"));
     IntStream.of(2, 1)
-        .forEach(
-            i -> {
-              sync.given(
-                  backend("" + i)
-                      .edit(
-                          "spec.containers",
-                          one -> one.plus("ports", Tree.of("name", "http", "containerPort", i))));
-              assertEquals("s" + created + "=1", run());
-            });
+        .forEach(i -> {
+          sync.given(
+              backend("" + i)
+                  .edit(
+                      "spec.containers",
+                      one -> one.plus("ports", Tree.of("name", "http", "containerPort", i))));
+          assertEquals("s" + created + "=1", run());
+        });
   }
 }

@@ -70,10 +70,9 @@ class VolumeBinderTest {
   void claimGetsTheBestVolume(
       String claim, String spec, String first, String second, String expected) {
     Map.of("a", Optional.ofNullable(first), "b", Optional.ofNullable(second))
-        .forEach(
-            (name, fields) ->
-                sync.given(
-                    labelled(volume(name, fields.orElse("").replace("RESERVED", RESERVED)), name)));
+        .forEach((name, fields) ->
+            sync.given(
+                labelled(volume(name, fields.orElse("").replace("RESERVED", RESERVED)), name)));
     assertEquals(
         expected, describe(run(claim("c", spec)).requests().stream().map(ApiRequest::name)), claim);
   }
@@ -185,12 +184,11 @@ class VolumeBinderTest {
   @Test
   void claimWithoutAClassGetsTheNewestDefault() {
     Map.of("a", 9, "b", 1, "c", 1)
-        .forEach(
-            (name, age) ->
-                sync.given(
-                    storageClass(name, "x")
-                        .with("metadata.creationTimestamp", Sync.ago(age))
-                        .withAnnotation(StorageRules.DEFAULT_CLASS, "true")));
+        .forEach((name, age) ->
+            sync.given(
+                storageClass(name, "x")
+                    .with("metadata.creationTimestamp", Sync.ago(age))
+                    .withAnnotation(StorageRules.DEFAULT_CLASS, "true")));
     sync.given(storageClass("newer", "x").with("metadata.creationTimestamp", Sync.ago(0)));
     assertEquals("b", written(run(claim("c", "")), ApiKind.CLAIM).text("spec.storageClassName"));
     assertEquals(List.of(), run(claim("c", "storageClassName: ''")).summary());

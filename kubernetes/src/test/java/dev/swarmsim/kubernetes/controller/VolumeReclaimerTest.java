@@ -41,11 +41,8 @@ class VolumeReclaimerTest {
     return describe(
         sync.requests().stream()
             .filter(one -> !one.isRead())
-            .map(
-                one ->
-                    one.subresource().isEmpty()
-                        ? one.verb().name()
-                        : one.tree().text("status.phase")));
+            .map(one ->
+                one.subresource().isEmpty() ? one.verb().name() : one.tree().text("status.phase")));
   }
 
   @ParameterizedTest

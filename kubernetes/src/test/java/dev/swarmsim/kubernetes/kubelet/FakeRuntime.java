@@ -139,20 +139,19 @@ final class FakeRuntime implements PodRuntime {
   @Override
   public List<Instance> instances(String uid) {
     return of(uid)
-        .map(
-            run ->
-                new Instance(
-                    run.id,
-                    run.name(),
-                    run.launch.attempt(),
-                    run.image(),
-                    "sha256:1",
-                    run.startedNanos,
-                    run.finishedNanos,
-                    run.exitCode,
-                    run.exitCode == 0 ? "Completed" : "Error",
-                    run.startedNanos == 0 ? "no such file" : "",
-                    run.current))
+        .map(run ->
+            new Instance(
+                run.id,
+                run.name(),
+                run.launch.attempt(),
+                run.image(),
+                "sha256:1",
+                run.startedNanos,
+                run.finishedNanos,
+                run.exitCode,
+                run.exitCode == 0 ? "Completed" : "Error",
+                run.startedNanos == 0 ? "no such file" : "",
+                run.current))
         .toList();
   }
 
@@ -262,10 +261,8 @@ final class FakeRuntime implements PodRuntime {
   @Override
   public void writeFiles(String directory, SortedMap<String, String> files) {
     var texts = new TreeMap<String, String>();
-    files.forEach(
-        (name, content) ->
-            texts.put(
-                name, new String(Base64.getDecoder().decode(content), StandardCharsets.UTF_8)));
+    files.forEach((name, content) ->
+        texts.put(name, new String(Base64.getDecoder().decode(content), StandardCharsets.UTF_8)));
     directories.put(directory.substring(directory.lastIndexOf('/') + 1), texts);
   }
 

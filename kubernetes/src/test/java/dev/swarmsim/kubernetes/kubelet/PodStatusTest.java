@@ -17,9 +17,8 @@ class PodStatusTest {
   private final TestNode node = new TestNode();
 
   private static Tree withoutTimes(Tree tree) {
-    return tree.mapValues(
-        (key, value) ->
-            key.endsWith("At") ? null : value instanceof Tree part ? withoutTimes(part) : value);
+    return tree.mapValues((key, value) ->
+        key.endsWith("At") ? null : value instanceof Tree part ? withoutTimes(part) : value);
   }
 
   @ParameterizedTest

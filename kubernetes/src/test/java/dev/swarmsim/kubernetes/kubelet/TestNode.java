@@ -234,15 +234,14 @@ final class TestNode {
     return sent(ApiKind.EVENT)
         .map(one -> one.getValue().tree())
         .filter(event -> event.text("reason").matches(reasons))
-        .map(
-            event ->
-                "%s %s: %s"
-                    .formatted(
-                        event.text("type"),
-                        event.text("reason"),
-                        event
-                            .text("message")
-                            .replace("(" + event.text("involvedObject.uid") + ")", "(UID)")))
+        .map(event ->
+            "%s %s: %s"
+                .formatted(
+                    event.text("type"),
+                    event.text("reason"),
+                    event
+                        .text("message")
+                        .replace("(" + event.text("involvedObject.uid") + ")", "(UID)")))
         .toList();
   }
 

@@ -162,12 +162,10 @@ class ClaimFilterTest {
         storageClass("late", "disks"),
         claim("waiting", LATE));
     Map.of("used", "disks", "other", "disks", "foreign", "files")
-        .forEach(
-            (one, driver) ->
-                cluster.given(
-                    boundClaim(one, ""),
-                    boundVolume(
-                        one, "csi: {driver: %s, volumeHandle: %s}".formatted(driver, one))));
+        .forEach((one, driver) ->
+            cluster.given(
+                boundClaim(one, ""),
+                boundVolume(one, "csi: {driver: %s, volumeHandle: %s}".formatted(driver, one))));
     cluster.placed("db@x db@x", uses("used"));
     assertEquals(
         fits ? null : "node(s) exceed max volume count", cluster.refusal(uses(name), "x"), claim);

@@ -17,12 +17,11 @@ class PodDemandTest {
    */
   private static List<Tree> containers(String cell) {
     return words(cell).stream()
-        .map(
-            word ->
-                Tree.of("restartPolicy", word.startsWith("+") ? "Always" : null)
-                    .with(
-                        "resources.requests.cpu",
-                        word.equals("-") ? null : word.replace("+", "") + "m"))
+        .map(word ->
+            Tree.of("restartPolicy", word.startsWith("+") ? "Always" : null)
+                .with(
+                    "resources.requests.cpu",
+                    word.equals("-") ? null : word.replace("+", "") + "m"))
         .toList();
   }
 

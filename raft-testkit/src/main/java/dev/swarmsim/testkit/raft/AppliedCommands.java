@@ -63,18 +63,17 @@ final class AppliedCommands {
     if (earlier != null) {
       applied
           .differenceTo(earlier)
-          .ifPresent(
-              text ->
-                  findings.accept(
-                      new GroupFinding(
-                          GroupFinding.REPLICAS_AGREE,
-                          "on %s %s, as it was on %s"
-                              .formatted(
-                                  applied.member(),
-                                  text,
-                                  earlier.member().equals(applied.member())
-                                      ? "it before its restart"
-                                      : earlier.member()))));
+          .ifPresent(text ->
+              findings.accept(
+                  new GroupFinding(
+                      GroupFinding.REPLICAS_AGREE,
+                      "on %s %s, as it was on %s"
+                          .formatted(
+                              applied.member(),
+                              text,
+                              earlier.member().equals(applied.member())
+                                  ? "it before its restart"
+                                  : earlier.member()))));
     }
   }
 

@@ -56,28 +56,26 @@ final class CallHistory {
     var call = recorder.calls(client + 1, "group", new Shown(body));
     unfinished++;
     submitted.merge(body, query ? 0 : 1, Integer::sum);
-    return result.whenComplete(
-        (value, failure) -> {
-          unfinished--;
-          if (failure == null) {
-            answered++;
-            call.answered(new Shown(value));
-            if (!query) {
-              acknowledged.add(new Acknowledged(body, value));
-            }
-          } else if (!(failure instanceof RaftClientException.OutcomeUnknown)) {
-            call.hadNoEffect();
-            submitted.merge(body, query ? 0 : -1, Integer::sum);
-          }
-        });
+    return result.whenComplete((value, failure) -> {
+      unfinished--;
+      if (failure == null) {
+        answered++;
+        call.answered(new Shown(value));
+        if (!query) {
+          acknowledged.add(new Acknowledged(body, value));
+        }
+      } else if (!(failure instanceof RaftClientException.OutcomeUnknown)) {
+        call.hadNoEffect();
+        submitted.merge(body, query ? 0 : -1, Integer::sum);
+      }
+    });
   }
 
   /** Checks that the log has each acknowledged command, with the result that its client got. */
   void checkAcknowledged(List<Applied> log) {
     var left = new HashMap<Acknowledged, Integer>();
-    log.forEach(
-        applied ->
-            left.merge(new Acknowledged(applied.command(), applied.result()), 1, Integer::sum));
+    log.forEach(applied ->
+        left.merge(new Acknowledged(applied.command(), applied.result()), 1, Integer::sum));
     for (Acknowledged one : acknowledged) {
       if (left.merge(one, -1, Integer::sum) < 0) {
         throw new GroupFinding(

@@ -166,10 +166,8 @@ record GroupPlan(
       lines.computeIfAbsent(one.atNanos(), time -> new ArrayList<>()).add(one.kind().name());
     }
     var text = new StringBuilder();
-    lines.forEach(
-        (time, same) ->
-            same.forEach(
-                line -> text.append("  at %s %s\n".formatted(Durations.format(time), line))));
+    lines.forEach((time, same) ->
+        same.forEach(line -> text.append("  at %s %s\n".formatted(Durations.format(time), line))));
     return calls.size() > MAX_LISTED
         ? text + "  and %d more calls\n".formatted(calls.size() - MAX_LISTED)
         : text.toString();

@@ -74,10 +74,8 @@ final class GroupSoftware<M extends StateMachine>
             longestTimeoutNanos,
             failure -> findings.accept(new GroupFinding(failure.check(), failure.text())));
     var all = new ArrayList<Member>();
-    names.forEach(
-        name ->
-            all.add(
-                new Member(new MemberId(all.size() + 1), name + PEER_PORT, name + CLIENT_PORT)));
+    names.forEach(name ->
+        all.add(new Member(new MemberId(all.size() + 1), name + PEER_PORT, name + CLIENT_PORT)));
     for (int i = 0; i < names.size(); i++) {
       String name = names.get(i);
       members.put(

@@ -55,25 +55,24 @@ final class ReplayChecks<M extends StateMachine> {
 
   /** Checks that a later command changes no result, which members keep for retries. */
   void checkResultsStay() {
-    withMachine(
-        machine -> {
-          var results = new ArrayList<ByteString>();
-          var copies = new ArrayList<ByteString>();
-          for (Applied command : commands) {
-            results.add(machine.apply(command.index(), command.command()));
-            copies.add(ByteString.copyFrom(results.getLast().asReadOnlyByteBuffer()));
-          }
-          for (int i = 0; i < results.size(); i++) {
-            if (!results.get(i).equals(copies.get(i))) {
-              throw new GroupFinding(
-                  GroupFinding.DETERMINISTIC,
-                  "%s returned %s, and a later command changed those bytes. Does the result wrap a buffer that is used again? Return a copy"
-                      .formatted(
-                          GroupFinding.show(commands.get(i).command()),
-                          GroupFinding.show(copies.get(i))));
-            }
-          }
-        });
+    withMachine(machine -> {
+      var results = new ArrayList<ByteString>();
+      var copies = new ArrayList<ByteString>();
+      for (Applied command : commands) {
+        results.add(machine.apply(command.index(), command.command()));
+        copies.add(ByteString.copyFrom(results.getLast().asReadOnlyByteBuffer()));
+      }
+      for (int i = 0; i < results.size(); i++) {
+        if (!results.get(i).equals(copies.get(i))) {
+          throw new GroupFinding(
+              GroupFinding.DETERMINISTIC,
+              "%s returned %s, and a later command changed those bytes. Does the result wrap a buffer that is used again? Return a copy"
+                  .formatted(
+                      GroupFinding.show(commands.get(i).command()),
+                      GroupFinding.show(copies.get(i))));
+        }
+      }
+    });
   }
 
   /**
@@ -88,11 +87,10 @@ final class ReplayChecks<M extends StateMachine> {
       ByteString snapshot = original.snapshot();
       restored.restore(snapshot);
       List<?> before = Arrays.asList(setup.state().apply(original), setup.state().apply(restored));
-      withMachine(
-          other -> {
-            other.restore(snapshot);
-            commands.forEach(command -> apply(other, command));
-          });
+      withMachine(other -> {
+        other.restore(snapshot);
+        commands.forEach(command -> apply(other, command));
+      });
       boolean same =
           before.equals(
               Arrays.asList(setup.state().apply(original), setup.state().apply(restored)));
@@ -118,93 +116,87 @@ final class ReplayChecks<M extends StateMachine> {
     while (System.currentTimeMillis() == millis) {
       Thread.onSpinWait();
     }
-    withMachine(
-        machine ->
-            differenceFrom(machine, 0)
-                .ifPresent(
-                    text -> {
-                      throw new GroupFinding(
-                          GroupFinding.DETERMINISTIC,
-                          "two new state machines applied the same commands, and on the second "
-                              + text
-                              + ". Does it use a clock, random numbers, static fields or the order"
-                              + " of identity hashes?");
-                    }));
+    withMachine(machine ->
+        differenceFrom(machine, 0)
+            .ifPresent(text -> {
+              throw new GroupFinding(
+                  GroupFinding.DETERMINISTIC,
+                  "two new state machines applied the same commands, and on the second "
+                      + text
+                      + ". Does it use a clock, random numbers, static fields or the order"
+                      + " of identity hashes?");
+            }));
   }
 
   /** Restores snapshots from several points, and compares what follows. */
   void checkSnapshots() {
     int every = Math.max(1, Math.ceilDiv(commands.size(), MAX_SNAPSHOTS));
-    withMachine(
-        source -> {
-          for (int count = 1; count <= commands.size(); count++) {
-            apply(source, commands.get(count - 1));
-            if (count % every == 0 || count == commands.size()) {
-              ByteString snapshot = source.snapshot();
-              checkRestore(
-                  snapshot,
-                  count,
-                  0,
-                  "a new state machine restored it",
-                  "Does the snapshot omit a field?");
-              checkRestore(
-                  snapshot,
-                  count,
-                  count / 2,
-                  "a state machine with an older state restored it",
-                  "Does restoring keep a part of the old state?");
-            }
-          }
-        });
+    withMachine(source -> {
+      for (int count = 1; count <= commands.size(); count++) {
+        apply(source, commands.get(count - 1));
+        if (count % every == 0 || count == commands.size()) {
+          ByteString snapshot = source.snapshot();
+          checkRestore(
+              snapshot,
+              count,
+              0,
+              "a new state machine restored it",
+              "Does the snapshot omit a field?");
+          checkRestore(
+              snapshot,
+              count,
+              count / 2,
+              "a state machine with an older state restored it",
+              "Does restoring keep a part of the old state?");
+        }
+      }
+    });
     for (int count = every; count < commands.size(); count += every) {
       checkCapture(count);
     }
   }
 
   private void checkCapture(int count) {
-    withMachine(
-        source -> {
-          if (source.hosted().streams()) {
-            commands
-                .subList(0, count)
-                .forEach(command -> source.apply(command.index(), command.command()));
-            SnapshotWriter writer = source.hosted().capture();
-            commands
-                .subList(count, commands.size())
-                .forEach(command -> source.apply(command.index(), command.command()));
-            ByteString.Output out = ByteString.newOutput();
-            try {
-              writer.writeTo(out);
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-            checkRestore(
-                out.toByteString(),
-                count,
-                0,
-                "it was written after more commands and restored",
-                "Does captureSnapshot share a mutable structure with the state?");
-          }
-        });
+    withMachine(source -> {
+      if (source.hosted().streams()) {
+        commands
+            .subList(0, count)
+            .forEach(command -> source.apply(command.index(), command.command()));
+        SnapshotWriter writer = source.hosted().capture();
+        commands
+            .subList(count, commands.size())
+            .forEach(command -> source.apply(command.index(), command.command()));
+        ByteString.Output out = ByteString.newOutput();
+        try {
+          writer.writeTo(out);
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+        checkRestore(
+            out.toByteString(),
+            count,
+            0,
+            "it was written after more commands and restored",
+            "Does captureSnapshot share a mutable structure with the state?");
+      }
+    });
   }
 
   private void checkRestore(
       ByteString snapshot, int count, int appliedBefore, String how, String hint) {
-    withMachine(
-        machine -> {
-          commands
-              .subList(0, appliedBefore)
-              .forEach(command -> machine.apply(command.index(), command.command()));
-          machine.restore(snapshot);
-          differenceFrom(machine, count)
-              .ifPresent(
-                  text -> {
-                    throw new GroupFinding(
-                        GroupFinding.SNAPSHOT_RESTORES,
-                        "a snapshot was taken after %s, %s, and then %s. %s"
-                            .formatted(FaultEffect.count(count, "command"), how, text, hint));
-                  });
-        });
+    withMachine(machine -> {
+      commands
+          .subList(0, appliedBefore)
+          .forEach(command -> machine.apply(command.index(), command.command()));
+      machine.restore(snapshot);
+      differenceFrom(machine, count)
+          .ifPresent(text -> {
+            throw new GroupFinding(
+                GroupFinding.SNAPSHOT_RESTORES,
+                "a snapshot was taken after %s, %s, and then %s. %s"
+                    .formatted(FaultEffect.count(count, "command"), how, text, hint));
+          });
+    });
   }
 
   /** Compares what the members saw with the reference. */
@@ -213,13 +205,12 @@ final class ReplayChecks<M extends StateMachine> {
       Applied applied = commands.get(i);
       applied
           .differenceTo(reference.get(i))
-          .ifPresent(
-              text -> {
-                throw new GroupFinding(
-                    GroupFinding.REPLICAS_AGREE,
-                    "on %s %s, which a single state machine has after the same commands"
-                        .formatted(applied.member(), text));
-              });
+          .ifPresent(text -> {
+            throw new GroupFinding(
+                GroupFinding.REPLICAS_AGREE,
+                "on %s %s, which a single state machine has after the same commands"
+                    .formatted(applied.member(), text));
+          });
     }
   }
 

@@ -210,34 +210,30 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     log.clear();
     setup
         .absence()
-        .ifPresent(
-            length ->
-                infrastructure.queue().at(originNanos + length.toNanos(), software::startAbsent));
+        .ifPresent(length ->
+            infrastructure.queue().at(originNanos + length.toNanos(), software::startAbsent));
   }
 
   /** Boots, plays a plan and runs all checks. */
   Optional<GroupFinding> play(GroupPlan plan) {
-    return diagnosed(
-        () -> {
-          boot();
-          plannedCalls = plan.calls().size();
-          plan.calls().stream()
-              .collect(
-                  Collectors.groupingBy(
-                      GroupPlan.PlannedCall::client, TreeMap::new, Collectors.toList()))
-              .values()
-              .forEach(calls -> callInTurn(calls.iterator()));
-          plan.faults()
-              .forEach(
-                  one ->
-                      infrastructure.queue().at(originNanos + one.atNanos(), () -> attempt(one)));
-          plan.operations()
-              .forEach(
-                  one ->
-                      infrastructure.queue().at(originNanos + one.atNanos(), () -> operate(one)));
-          runUntil(originNanos + plan.endNanos());
-          finish();
-        });
+    return diagnosed(() -> {
+      boot();
+      plannedCalls = plan.calls().size();
+      plan.calls().stream()
+          .collect(
+              Collectors.groupingBy(
+                  GroupPlan.PlannedCall::client, TreeMap::new, Collectors.toList()))
+          .values()
+          .forEach(calls -> callInTurn(calls.iterator()));
+      plan.faults()
+          .forEach(
+              one -> infrastructure.queue().at(originNanos + one.atNanos(), () -> attempt(one)));
+      plan.operations()
+          .forEach(
+              one -> infrastructure.queue().at(originNanos + one.atNanos(), () -> operate(one)));
+      runUntil(originNanos + plan.endNanos());
+      finish();
+    });
   }
 
   GroupReport report() {
@@ -271,10 +267,9 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
       throw new IllegalStateException("this group has been verified; start another");
     }
     diagnosed(steps)
-        .ifPresent(
-            found -> {
-              throw new GroupFailure(found, seed, context() + "The seed is " + seed + ".");
-            });
+        .ifPresent(found -> {
+          throw new GroupFailure(found, seed, context() + "The seed is " + seed + ".");
+        });
   }
 
   // ---- Calls and faults
@@ -290,11 +285,10 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
               () -> {
                 var unused =
                     call(next.client(), next.query(), next.body())
-                        .whenComplete(
-                            (result, failure) -> {
-                              plannedCalls--;
-                              callInTurn(calls);
-                            });
+                        .whenComplete((result, failure) -> {
+                          plannedCalls--;
+                          callInTurn(calls);
+                        });
               });
     }
   }
@@ -415,10 +409,9 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     Optional<RaftStatus> leader = leader().map(software::status);
     return leader.isPresent()
         && remainingMembers()
-            .allMatch(
-                name ->
-                    software.up(name)
-                        && software.status(name).appliedIndex() == leader.get().lastIndex());
+            .allMatch(name ->
+                software.up(name)
+                    && software.status(name).appliedIndex() == leader.get().lastIndex());
   }
 
   /** Returns the members that a test has not removed. */

@@ -126,11 +126,10 @@ class GroupCommitLoadTest {
       var unused =
           leader
               .propose(COMMAND)
-              .thenRun(
-                  () -> {
-                    latencyNanos.add(nowNanos() - sentNanos);
-                    next.run();
-                  });
+              .thenRun(() -> {
+                latencyNanos.add(nowNanos() - sentNanos);
+                next.run();
+              });
     }
 
     void runUntil(long nanos) {

@@ -56,14 +56,13 @@ class GroupOperationTest {
 
     assertTrue(
         LongStream.rangeClosed(1, 5)
-            .anyMatch(
-                seed -> {
-                  try (var group = new RunningGroup<>(setup.setup(seed), seed)) {
-                    assertEquals(Optional.empty(), group.play(setup.plan(seed)));
-                    return group.log().stream()
-                        .anyMatch(logged -> logged.matches(".* of \"simulated\" " + line));
-                  }
-                }));
+            .anyMatch(seed -> {
+              try (var group = new RunningGroup<>(setup.setup(seed), seed)) {
+                assertEquals(Optional.empty(), group.play(setup.plan(seed)));
+                return group.log().stream()
+                    .anyMatch(logged -> logged.matches(".* of \"simulated\" " + line));
+              }
+            }));
   }
 
   @ParameterizedTest

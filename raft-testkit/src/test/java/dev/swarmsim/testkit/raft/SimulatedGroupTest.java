@@ -67,9 +67,8 @@ class SimulatedGroupTest {
   void keyValueStorePasses() {
     var group =
         SimulatedGroup.of(3, KeyValueMachine::new)
-            .commands(
-                random ->
-                    Sum.text("append k%d %d".formatted(random.nextInt(3), random.nextInt(10))));
+            .commands(random ->
+                Sum.text("append k%d %d".formatted(random.nextInt(3), random.nextInt(10))));
 
     assertDoesNotThrow(group.seeds(SEEDS)::check);
   }

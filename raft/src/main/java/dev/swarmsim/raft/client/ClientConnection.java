@@ -50,16 +50,14 @@ final class ClientConnection extends SimpleChannelInboundHandler<ByteBuf> {
     wiring
         .loop()
         .register(channel)
-        .addListener(
-            registered ->
-                channel
-                    .connect(remote)
-                    .addListener(
-                        attempt -> {
-                          if (!attempt.isSuccess()) {
-                            listener.lost(this, attempt.cause());
-                          }
-                        }));
+        .addListener(registered ->
+            channel
+                .connect(remote)
+                .addListener(attempt -> {
+                  if (!attempt.isSuccess()) {
+                    listener.lost(this, attempt.cause());
+                  }
+                }));
   }
 
   boolean isConnected() {

@@ -63,14 +63,13 @@ public final class RaftService implements AutoCloseable {
     wiring
         .loop()
         .register(port)
-        .addListener(
-            registered -> {
-              if (registered.isSuccess()) {
-                var unused = port.bind(local, listening);
-              } else {
-                listening.setFailure(registered.cause());
-              }
-            });
+        .addListener(registered -> {
+          if (registered.isSuccess()) {
+            var unused = port.bind(local, listening);
+          } else {
+            listening.setFailure(registered.cause());
+          }
+        });
     if (!listening.awaitUninterruptibly().isSuccess()) {
       var unused = port.close();
       throw new IllegalArgumentException(

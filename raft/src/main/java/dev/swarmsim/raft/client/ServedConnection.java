@@ -180,27 +180,24 @@ final class ServedConnection {
     CompletableFuture<ClientResponse> response =
         frame
             .map(request -> executor.execute(request, () -> admitQuery(call, request)))
-            .orElseGet(
-                () ->
-                    CompletableFuture.completedFuture(
-                        new ClientResponse.Invalid(protocol.tooLong())));
+            .orElseGet(() ->
+                CompletableFuture.completedFuture(new ClientResponse.Invalid(protocol.tooLong())));
     executingBytes += bytes;
     budget.executing(bytes);
     var unused =
-        response.whenComplete(
-            (done, failure) -> {
-              executingBytes -= bytes;
-              if (failure != null) {
-                close();
-              } else if (!closed && call.frame.isPresent()) {
-                postponed.add(call);
-                hold(counted(call.frame));
-              } else if (!closed) {
-                respond(call, protocol.encodeResponse(done));
-              }
-              budget.executed(bytes);
-              advance();
-            });
+        response.whenComplete((done, failure) -> {
+          executingBytes -= bytes;
+          if (failure != null) {
+            close();
+          } else if (!closed && call.frame.isPresent()) {
+            postponed.add(call);
+            hold(counted(call.frame));
+          } else if (!closed) {
+            respond(call, protocol.encodeResponse(done));
+          }
+          budget.executed(bytes);
+          advance();
+        });
   }
 
   private void respond(Call call, byte[] response) {
@@ -222,17 +219,16 @@ final class ServedConnection {
     writing++;
     channel
         .write(Unpooled.wrappedBuffer(response))
-        .addListener(
-            written -> {
-              if (!written.isSuccess()) {
-                close();
-              }
-              writing--;
-              responseBytes -= bytes;
-              hold(-bytes);
-              budget.active(this);
-              advance();
-            });
+        .addListener(written -> {
+          if (!written.isSuccess()) {
+            close();
+          }
+          writing--;
+          responseBytes -= bytes;
+          hold(-bytes);
+          budget.active(this);
+          advance();
+        });
   }
 
   /** Counts the bytes on their way into the decoder. */

@@ -103,20 +103,19 @@ final class HistoryDrawing {
   }
 
   private void lanes(StringBuilder svg, int width) {
-    rows.forEach(
-        (client, row) -> {
-          int y = TOP + row * ROW + BAR / 2;
-          svg.append(
-              String.format(
-                  Locale.ROOT,
-                  "<line class=\"row\" x1=\"0\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>"
-                      + "<text class=\"lane\" x=\"4\" y=\"%d\">client %d</text>%n",
-                  width,
-                  y,
-                  y,
-                  y + 4,
-                  client));
-        });
+    rows.forEach((client, row) -> {
+      int y = TOP + row * ROW + BAR / 2;
+      svg.append(
+          String.format(
+              Locale.ROOT,
+              "<line class=\"row\" x1=\"0\" x2=\"%d\" y1=\"%d\" y2=\"%d\"/>"
+                  + "<text class=\"lane\" x=\"4\" y=\"%d\">client %d</text>%n",
+              width,
+              y,
+              y,
+              y + 4,
+              client));
+    });
   }
 
   private int x(long nanos) {

@@ -44,28 +44,25 @@ final class Background {
    * @param needed asked on the loop; if it is false, the job's result or error is ignored
    */
   void run(Stage<Stage<Runnable>> writes, BooleanSupplier needed) {
-    thread.execute(
-        () -> {
-          Stage<Runnable> syncs = attempt(writes, error -> () -> () -> failed.accept(error));
-          return () -> {
-            Runnable result = attempt(syncs, error -> () -> failed.accept(error));
-            loop.execute(
-                () -> {
-                  if (needed.getAsBoolean()) {
-                    result.run();
-                  }
-                });
-          };
+    thread.execute(() -> {
+      Stage<Runnable> syncs = attempt(writes, error -> () -> () -> failed.accept(error));
+      return () -> {
+        Runnable result = attempt(syncs, error -> () -> failed.accept(error));
+        loop.execute(() -> {
+          if (needed.getAsBoolean()) {
+            result.run();
+          }
         });
+      };
+    });
   }
 
   /** Queues a job without a sync or a result. */
   void execute(Runnable job) {
-    run(
-        () -> {
-          job.run();
-          return () -> () -> {};
-        });
+    run(() -> {
+      job.run();
+      return () -> () -> {};
+    });
   }
 
   /** Waits for the queued jobs. */

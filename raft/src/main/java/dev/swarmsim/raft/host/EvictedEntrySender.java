@@ -118,11 +118,10 @@ final class EvictedEntrySender {
       reading = true;
       // Also beyond the evicted entries, so that the follower does not trail the eviction for ever.
       long through = raft.appliedIndex();
-      thread.run(
-          () -> {
-            List<Entry> entries = store.read(from, through, options.raft().maxMessageBytes());
-            return () -> () -> loaded(entries);
-          });
+      thread.run(() -> {
+        List<Entry> entries = store.read(from, through, options.raft().maxMessageBytes());
+        return () -> () -> loaded(entries);
+      });
     }
 
     /** There are no entries if a snapshot has replaced them, which the core then sends. */

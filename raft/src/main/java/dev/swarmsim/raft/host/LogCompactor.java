@@ -149,11 +149,10 @@ final class LogCompactor {
     // snapshot.
     try {
       writer.writeTo(
-          draft.stream(
-              bytes -> {
-                requireNeeded(begun);
-                throttle.accept(bytes);
-              }));
+          draft.stream(bytes -> {
+            requireNeeded(begun);
+            throttle.accept(bytes);
+          }));
       requireNeeded(begun);
       var unused = draft.flush();
     } catch (IOException | RuntimeException | Error e) {

@@ -147,15 +147,14 @@ final class LogStore implements AutoCloseable {
     if (!begun.isEmpty()) {
       snapshotsBegun = new ArrayList<>();
     }
-    thread.run(
-        () -> {
-          write(files, batch, begun);
-          files.flush();
-          return () -> {
-            files.sync();
-            return done;
-          };
-        });
+    thread.run(() -> {
+      write(files, batch, begun);
+      files.flush();
+      return () -> {
+        files.sync();
+        return done;
+      };
+    });
   }
 
   /**

@@ -111,9 +111,8 @@ final class LogicUpgrade {
       var withFirst = new ArrayList<>(batch);
       state
           .firstCommand(options.maxResultBytes())
-          .ifPresent(
-              command ->
-                  withFirst.addFirst(new Request.Propose(command, new CompletableFuture<>())));
+          .ifPresent(command ->
+              withFirst.addFirst(new Request.Propose(command, new CompletableFuture<>())));
       return withFirst;
     }
     return awaitedMember().map(awaited -> admitWithOldLogic(batch, awaited)).orElse(batch);

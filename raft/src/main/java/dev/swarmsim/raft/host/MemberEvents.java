@@ -131,13 +131,12 @@ final class MemberEvents {
     long nowNanos = nowNanos();
     metrics.followerLagMeasured(
         raft.followers().stream()
-            .map(
-                one ->
-                    new FollowerLag(
-                        one.id(),
-                        raft.log().lastIndex() - one.match(),
-                        nowNanos - one.heardNanos(),
-                        one.sending() == FollowerStatus.Sending.SNAPSHOT))
+            .map(one ->
+                new FollowerLag(
+                    one.id(),
+                    raft.log().lastIndex() - one.match(),
+                    nowNanos - one.heardNanos(),
+                    one.sending() == FollowerStatus.Sending.SNAPSHOT))
             .toList());
   }
 

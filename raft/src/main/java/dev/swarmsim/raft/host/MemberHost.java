@@ -182,13 +182,12 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   ChannelFuture listen() {
     return transport
         .listen()
-        .addListener(
-            listening -> {
-              if (listening.isSuccess()) {
-                onAlarm();
-                whileRunning(this::check);
-              }
-            });
+        .addListener(listening -> {
+          if (listening.isSuccess()) {
+            onAlarm();
+            whileRunning(this::check);
+          }
+        });
   }
 
   RaftStatus status() {
@@ -249,12 +248,11 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
       return;
     }
     addresses.putIfAbsent(envelope.from(), from);
-    stopOnError(
-        () -> {
-          if (upgrade.accepts(envelope.from(), received.version())) {
-            dispatch(envelope.from(), envelope.message());
-          }
-        });
+    stopOnError(() -> {
+      if (upgrade.accepts(envelope.from(), received.version())) {
+        dispatch(envelope.from(), envelope.message());
+      }
+    });
   }
 
   private void dispatch(MemberId from, Message message) {
@@ -300,18 +298,17 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
 
   @Override
   public void unreachable(String peer) {
-    whileRunning(
-        () -> {
-          events.unreachable(peer, transport.lastError(peer).orElse("the connection was closed"));
-          for (Member member : pump.raft().configuration().members()) {
-            if (member.address().equals(peer)) {
-              links.sentTo(member.id()).entriesLost();
-              evictedSender.superseded(member.id());
-              upgrade.disconnected(member.id());
-              pump.input(new Input.Unreachable(member.id()));
-            }
-          }
-        });
+    whileRunning(() -> {
+      events.unreachable(peer, transport.lastError(peer).orElse("the connection was closed"));
+      for (Member member : pump.raft().configuration().members()) {
+        if (member.address().equals(peer)) {
+          links.sentTo(member.id()).entriesLost();
+          evictedSender.superseded(member.id());
+          upgrade.disconnected(member.id());
+          pump.input(new Input.Unreachable(member.id()));
+        }
+      }
+    });
   }
 
   private void onAlarm() {
@@ -480,16 +477,15 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   CompletableFuture<Void> stop(String reason) {
     var transportClosed = new CompletableFuture<Void>();
     try {
-      loop.execute(
-          () -> {
-            if (!stopped) {
-              shutDown(reason, null);
-              transport.closed().addListener(closed -> transportClosed.complete(null));
-              events.closed();
-            } else {
-              transport.closed().addListener(closed -> transportClosed.complete(null));
-            }
-          });
+      loop.execute(() -> {
+        if (!stopped) {
+          shutDown(reason, null);
+          transport.closed().addListener(closed -> transportClosed.complete(null));
+          events.closed();
+        } else {
+          transport.closed().addListener(closed -> transportClosed.complete(null));
+        }
+      });
     } catch (RejectedExecutionException loopStopped) {
       // The event loop has already stopped, and all channels and requests with it.
       transportClosed.complete(null);

@@ -68,11 +68,10 @@ public record RaftSettings(
     Member self =
         founders
             .member(id)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "member %s is not among the initial members %s"
-                            .formatted(id, founders.members())));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "member %s is not among the initial members %s"
+                        .formatted(id, founders.members())));
     return of(id, self.address(), cluster, founders, storage);
   }
 

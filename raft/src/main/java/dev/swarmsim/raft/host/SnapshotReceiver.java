@@ -60,29 +60,27 @@ final class SnapshotReceiver {
       offer(from, chunk, false);
     } else if (!writing) {
       writing = true;
-      thread.run(
-          () -> {
-            Background.Stage<Runnable> syncs = write(from, chunk);
-            return () -> {
-              Runnable result = syncs.run();
-              return () -> {
-                writing = false;
-                result.run();
-              };
-            };
-          });
+      thread.run(() -> {
+        Background.Stage<Runnable> syncs = write(from, chunk);
+        return () -> {
+          Runnable result = syncs.run();
+          return () -> {
+            writing = false;
+            result.run();
+          };
+        };
+      });
     }
   }
 
   /** Deletes what was received of snapshots that this member no longer needs. */
   void checkpointed(LogPosition last) {
-    thread.execute(
-        () -> {
-          if (draftLast.index() <= last.index()) {
-            closeDraft();
-          }
-          snapshots.deletePartsThrough(last.index());
-        });
+    thread.execute(() -> {
+      if (draftLast.index() <= last.index()) {
+        closeDraft();
+      }
+      snapshots.deletePartsThrough(last.index());
+    });
   }
 
   void stop() {

@@ -195,12 +195,11 @@ final class SnapshotSender {
     void end() {
       ended = true;
       transfers.remove(to);
-      thread.execute(
-          () -> {
-            if (file != null) {
-              file.close();
-            }
-          });
+      thread.execute(() -> {
+        if (file != null) {
+          file.close();
+        }
+      });
     }
   }
 }

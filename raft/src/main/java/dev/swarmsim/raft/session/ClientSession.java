@@ -109,13 +109,12 @@ final class ClientSession {
             .setId(id)
             .setLastUsed(lastUsed)
             .setLowestUnanswered(lowestUnanswered);
-    results.forEach(
-        (sequence, result) ->
-            wire.addAnswers(
-                WireKeptAnswer.newBuilder()
-                    .setSequence(sequence)
-                    .setAnswer(result.orElse(ByteString.EMPTY))
-                    .setLost(result.isEmpty())));
+    results.forEach((sequence, result) ->
+        wire.addAnswers(
+            WireKeptAnswer.newBuilder()
+                .setSequence(sequence)
+                .setAnswer(result.orElse(ByteString.EMPTY))
+                .setLost(result.isEmpty())));
     return wire.build();
   }
 
@@ -124,11 +123,10 @@ final class ClientSession {
     session.lastUsed = wire.getLastUsed();
     session.lowestUnanswered = wire.getLowestUnanswered();
     wire.getAnswersList()
-        .forEach(
-            kept ->
-                session.results.put(
-                    kept.getSequence(),
-                    kept.getLost() ? Optional.empty() : Optional.of(kept.getAnswer())));
+        .forEach(kept ->
+            session.results.put(
+                kept.getSequence(),
+                kept.getLost() ? Optional.empty() : Optional.of(kept.getAnswer())));
     session.resultBytes = session.results.values().stream().mapToLong(ClientSession::size).sum();
     return session;
   }

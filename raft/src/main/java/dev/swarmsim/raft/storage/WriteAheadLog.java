@@ -215,12 +215,11 @@ public final class WriteAheadLog implements AutoCloseable {
     requireUsable();
     if (last.index() > image.snapshot().index() && image.holds(last)) {
       sync();
-      guarded(
-          () -> {
-            segments.roll();
-            segments.append(image.provisionalCheckpoint(last));
-            provisional = Optional.of(new Provisional(last, segments.name()));
-          });
+      guarded(() -> {
+        segments.roll();
+        segments.append(image.provisionalCheckpoint(last));
+        provisional = Optional.of(new Provisional(last, segments.name()));
+      });
     }
   }
 
@@ -244,11 +243,10 @@ public final class WriteAheadLog implements AutoCloseable {
    */
   public void sync() {
     requireUsable();
-    guarded(
-        () -> {
-          writeBatch();
-          syncRecord();
-        });
+    guarded(() -> {
+      writeBatch();
+      syncRecord();
+    });
   }
 
   /** Flushes and closes the log. Unsynced data may be lost. */

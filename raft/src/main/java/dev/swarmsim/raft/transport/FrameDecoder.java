@@ -18,10 +18,9 @@ final class FrameDecoder<M> extends ByteToMessageDecoder {
     this.format = format;
     this.maxBytes = maxBytes;
     // Large reads are linked instead of copied. Small ones would each hold a whole buffer.
-    setCumulator(
-        (allocator, earlier, read) ->
-            (read.readableBytes() >= LARGE_READ_BYTES ? COMPOSITE_CUMULATOR : MERGE_CUMULATOR)
-                .cumulate(allocator, earlier, read));
+    setCumulator((allocator, earlier, read) ->
+        (read.readableBytes() >= LARGE_READ_BYTES ? COMPOSITE_CUMULATOR : MERGE_CUMULATOR)
+            .cumulate(allocator, earlier, read));
   }
 
   /** Most reads hold exactly one frame, which needs none of the superclass's buffering. */

@@ -20,10 +20,9 @@ final class NameLookup extends ChannelOutboundHandlerAdapter {
 
   @Override
   public void bind(ChannelHandlerContext context, SocketAddress local, ChannelPromise promise) {
-    executor.execute(
-        () -> {
-          var unused = context.bind(lookedUp(local), promise);
-        });
+    executor.execute(() -> {
+      var unused = context.bind(lookedUp(local), promise);
+    });
   }
 
   @Override
@@ -32,14 +31,13 @@ final class NameLookup extends ChannelOutboundHandlerAdapter {
       SocketAddress remote,
       SocketAddress local,
       ChannelPromise promise) {
-    executor.execute(
-        () -> {
-          SocketAddress found = lookedUp(remote);
-          // If the channel was closed meanwhile, its event loop may have shut down.
-          if (context.channel().isOpen()) {
-            var unused = context.connect(found, local, promise);
-          }
-        });
+    executor.execute(() -> {
+      SocketAddress found = lookedUp(remote);
+      // If the channel was closed meanwhile, its event loop may have shut down.
+      if (context.channel().isOpen()) {
+        var unused = context.connect(found, local, promise);
+      }
+    });
   }
 
   /** Resolves an address. An unknown host stays unresolved, and the channel reports the error. */

@@ -86,14 +86,13 @@ public final class NettyTransport<M> implements Transport<M> {
     wiring
         .loop()
         .register(server)
-        .addListener(
-            registered -> {
-              if (registered.isSuccess()) {
-                var unused = server.bind(address, listening);
-              } else {
-                listening.setFailure(registered.cause());
-              }
-            });
+        .addListener(registered -> {
+          if (registered.isSuccess()) {
+            var unused = server.bind(address, listening);
+          } else {
+            listening.setFailure(registered.cause());
+          }
+        });
     return listening;
   }
 
@@ -255,14 +254,13 @@ public final class NettyTransport<M> implements Transport<M> {
     boolean secured = channel.pipeline().get(SslHandler.class) != null;
     channel
         .closeFuture()
-        .addListener(
-            ended -> {
-              if (secured) {
-                wiring.loop().execute(end);
-              } else {
-                end.run();
-              }
-            });
+        .addListener(ended -> {
+          if (secured) {
+            wiring.loop().execute(end);
+          } else {
+            end.run();
+          }
+        });
   }
 
   /** Accepts incoming connections. */

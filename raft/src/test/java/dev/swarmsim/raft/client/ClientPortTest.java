@@ -232,11 +232,10 @@ class ClientPortTest {
 
     var accepts =
         real.loop()
-            .submit(
-                () -> {
-                  port.pipeline().fireExceptionCaught(new IOException("Too many open files"));
-                  return port.config().isAutoRead();
-                });
+            .submit(() -> {
+              port.pipeline().fireExceptionCaught(new IOException("Too many open files"));
+              return port.config().isAutoRead();
+            });
 
     assertFalse(accepts.get());
     assertServes();

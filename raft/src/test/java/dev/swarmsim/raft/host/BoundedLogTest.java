@@ -68,11 +68,10 @@ class BoundedLogTest {
 
     // Only a collection shows that no queue or buffer holds the entry either. Tests run with the
     // serial collector, for which this call is always a full collection.
-    OptionsGroup.await(
-        () -> {
-          System.gc();
-          return oldest.refersTo(null);
-        });
+    OptionsGroup.await(() -> {
+      System.gc();
+      return oldest.refersTo(null);
+    });
   }
 
   private WeakReference<ByteString> proposeMebibyte() throws Exception {

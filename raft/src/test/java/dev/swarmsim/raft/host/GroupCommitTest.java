@@ -136,10 +136,8 @@ class GroupCommitTest {
   }
 
   private static List<Request> proposals(int count, int bytes) {
-    return Stream.<Request>generate(
-            () ->
-                new Request.Propose(
-                    ByteString.copyFrom(new byte[bytes]), new CompletableFuture<>()))
+    return Stream.<Request>generate(() ->
+            new Request.Propose(ByteString.copyFrom(new byte[bytes]), new CompletableFuture<>()))
         .limit(count)
         .toList();
   }

@@ -294,10 +294,9 @@ class RaftServerTest {
     RaftServer member = group.awaitLeader();
 
     var query =
-        member.read(
-            () -> {
-              throw new AssertionError("a bug in the query");
-            });
+        member.read(() -> {
+          throw new AssertionError("a bug in the query");
+        });
 
     assertEquals("a bug in the query", cause(query).getMessage());
     assertEquals("1", group.propose("a"));

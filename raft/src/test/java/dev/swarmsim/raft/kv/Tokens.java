@@ -32,19 +32,18 @@ final class Tokens {
       byList.computeIfAbsent(token.list(), list -> new ArrayList<>()).add(token);
     }
     List<String> wrong = new ArrayList<>();
-    byList.forEach(
-        (list, tokens) -> {
-          Deque<String> rest = new ArrayDeque<>(Arrays.asList(lists.apply(list).split(END)));
-          rest.remove("");
-          for (Token token : tokens) {
-            if (token.text().equals(rest.peekFirst())) {
-              rest.removeFirst();
-            } else if (token.acknowledged()) {
-              wrong.add("%s: %s is not in its place".formatted(list, token.text()));
-            }
-          }
-          rest.forEach(more -> wrong.add("%s: %s does not belong there".formatted(list, more)));
-        });
+    byList.forEach((list, tokens) -> {
+      Deque<String> rest = new ArrayDeque<>(Arrays.asList(lists.apply(list).split(END)));
+      rest.remove("");
+      for (Token token : tokens) {
+        if (token.text().equals(rest.peekFirst())) {
+          rest.removeFirst();
+        } else if (token.acknowledged()) {
+          wrong.add("%s: %s is not in its place".formatted(list, token.text()));
+        }
+      }
+      rest.forEach(more -> wrong.add("%s: %s does not belong there".formatted(list, more)));
+    });
     return wrong;
   }
 }

@@ -62,16 +62,15 @@ final class SoakLoad implements AutoCloseable {
   private Thread repeat(Client client) {
     return Thread.ofPlatform()
         .daemon()
-        .start(
-            () -> {
-              try {
-                while (!closed) {
-                  client.run();
-                }
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        .start(() -> {
+          try {
+            while (!closed) {
+              client.run();
+            }
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 
   private RaftClient client() {
@@ -91,12 +90,11 @@ final class SoakLoad implements AutoCloseable {
       results.add(
           client
               .submit(UnsafeByteOperations.unsafeWrap(command))
-              .whenComplete(
-                  (result, failure) -> {
-                    inFlight.release();
-                    committedBytes.addAndGet(failure == null ? COMMAND_BYTES : 0);
-                    failedCommands.addAndGet(failure == null ? 0 : 1);
-                  }));
+              .whenComplete((result, failure) -> {
+                inFlight.release();
+                committedBytes.addAndGet(failure == null ? COMMAND_BYTES : 0);
+                failedCommands.addAndGet(failure == null ? 0 : 1);
+              }));
       if (i % 16 == 0) {
         TimeUnit.NANOSECONDS.sleep(
             startNanos + TimeUnit.SECONDS.toNanos(i) / COMMANDS_PER_SECOND - System.nanoTime());
@@ -104,11 +102,10 @@ final class SoakLoad implements AutoCloseable {
     }
     var unused =
         CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
-            .whenComplete(
-                (all, failure) -> {
-                  client.close();
-                  closedClients.incrementAndGet();
-                });
+            .whenComplete((all, failure) -> {
+              client.close();
+              closedClients.incrementAndGet();
+            });
   }
 
   private void useRegisters(int number) throws InterruptedException {

@@ -52,11 +52,10 @@ final class SteadyLoad {
     var unused =
         client
             .submit(FileLedger.record(number))
-            .whenComplete(
-                (result, failure) -> {
-                  micros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - dueNanos));
-                  acknowledged.set(number, failure == null);
-                  unfinished.decrementAndGet();
-                });
+            .whenComplete((result, failure) -> {
+              micros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - dueNanos));
+              acknowledged.set(number, failure == null);
+              unfinished.decrementAndGet();
+            });
   }
 }

@@ -37,10 +37,9 @@ class MicrometerMetricsTest {
       await(() -> leader.status().leads());
       leader.propose(ByteString.copyFromUtf8("put a 1")).get();
 
-      await(
-          () ->
-              registry.find("raft.follower.lag").tag("follower", "2").gauges().stream()
-                  .anyMatch(lag -> lag.value() == 3));
+      await(() ->
+          registry.find("raft.follower.lag").tag("follower", "2").gauges().stream()
+              .anyMatch(lag -> lag.value() == 3));
       await(() -> registry.get("raft.peers.lost").counter().count() == 1);
       assertEquals(1, registry.get("raft.commit.latency").timer().count());
       assertEquals(1, registry.get("raft.leader").tag("member", "1").gauge().value());

@@ -147,10 +147,8 @@ final class FileRecorder {
 
   private static List<Entry> commands(long first, long last, long term) {
     return LongStream.rangeClosed(first, last)
-        .mapToObj(
-            index ->
-                new Entry(
-                    index, term, new Entry.Command(ByteString.copyFromUtf8("command " + index))))
+        .mapToObj(index ->
+            new Entry(index, term, new Entry.Command(ByteString.copyFromUtf8("command " + index))))
         .toList();
   }
 }

@@ -71,14 +71,13 @@ class EveryOperationFailsTest {
   @Test
   void segmentThatIsNamedBeforeItIsSyncedIsFound() {
     Throwable found =
-        findPlanted(
-            disk ->
-                new WatchedDisk(disk) {
-                  @Override
-                  boolean syncs(String path) {
-                    return !path.endsWith(".spare");
-                  }
-                });
+        findPlanted(disk ->
+            new WatchedDisk(disk) {
+              @Override
+              boolean syncs(String path) {
+                return !path.endsWith(".spare");
+              }
+            });
 
     assertTrue(
         found instanceof CorruptLogException || found.getMessage().startsWith("came back with"),
@@ -88,25 +87,24 @@ class EveryOperationFailsTest {
   @Test
   void segmentWhoseNameIsNotSyncedIsFound() {
     Throwable found =
-        findPlanted(
-            disk ->
-                new WatchedDisk(disk) {
-                  private boolean named;
+        findPlanted(disk ->
+            new WatchedDisk(disk) {
+              private boolean named;
 
-                  @Override
-                  public void rename(String from, String to) {
-                    super.rename(from, to);
-                    named = to.endsWith(".wal");
-                  }
+              @Override
+              public void rename(String from, String to) {
+                super.rename(from, to);
+                named = to.endsWith(".wal");
+              }
 
-                  @Override
-                  public void syncDirectory(String directory) {
-                    if (!named) {
-                      super.syncDirectory(directory);
-                    }
-                    named = false;
-                  }
-                });
+              @Override
+              public void syncDirectory(String directory) {
+                if (!named) {
+                  super.syncDirectory(directory);
+                }
+                named = false;
+              }
+            });
 
     assertTrue(found.getMessage().startsWith("came back with"), found.toString());
   }

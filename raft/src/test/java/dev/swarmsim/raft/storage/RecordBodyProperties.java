@@ -139,13 +139,12 @@ class RecordBodyProperties {
   private static WireRecord generated(RecordBody body) {
     var record = WireRecord.newBuilder();
     body.hardState()
-        .ifPresent(
-            state ->
-                record.setHardState(
-                    WireRecord.HardState.newBuilder()
-                        .setTerm(state.term())
-                        .setVote(state.vote().map(MemberId::value).orElse(0L))
-                        .setCommit(state.commit())));
+        .ifPresent(state ->
+            record.setHardState(
+                WireRecord.HardState.newBuilder()
+                    .setTerm(state.term())
+                    .setVote(state.vote().map(MemberId::value).orElse(0L))
+                    .setCommit(state.commit())));
     body.entries().forEach(entry -> record.addEntries(WireTypes.toWire(entry)));
     body.snapshot().ifPresent(position -> record.setSnapshot(WireTypes.toWire(position)));
     return record.build();

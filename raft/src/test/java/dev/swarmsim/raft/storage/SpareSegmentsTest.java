@@ -114,14 +114,13 @@ class SpareSegmentsTest {
             });
     log.write(Writes.persist(Writes.state(1, 1, 10), Writes.entries(1, 10, 1)));
     log.sync();
-    overwrite.set(
-        () -> {
-          for (Snapshot snapshot : List.of(Writes.snapshot(2, 1), Writes.snapshot(3, 1))) {
-            SnapshotFile.write(disk, "raft", snapshot);
-            log.write(Writes.persist(snapshot));
-            log.sync();
-          }
-        });
+    overwrite.set(() -> {
+      for (Snapshot snapshot : List.of(Writes.snapshot(2, 1), Writes.snapshot(3, 1))) {
+        SnapshotFile.write(disk, "raft", snapshot);
+        log.write(Writes.persist(snapshot));
+        log.sync();
+      }
+    });
 
     assertEquals(Writes.entries(5, 10, 1), log.stored().read(5, 10, Long.MAX_VALUE));
   }

@@ -169,11 +169,10 @@ class WriteAheadLogTest {
     try (WriteAheadLog log = open(TINY).log()) {
       log.write(persist(snapshot(4, 1)));
       entries(5, 30, 1)
-          .forEach(
-              entry -> {
-                log.write(persist(List.of(entry)));
-                log.flush();
-              });
+          .forEach(entry -> {
+            log.write(persist(List.of(entry)));
+            log.flush();
+          });
       log.sync();
     }
 

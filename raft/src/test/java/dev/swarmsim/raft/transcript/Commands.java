@@ -180,10 +180,9 @@ final class Commands {
       case "repeat" -> named(words).forEach(stage::repeat);
       case "cut" -> {
         List<String> inside = List.copyOf(words.rest(0));
-        stage.lose(
-            envelope ->
-                inside.contains(envelope.from().toString())
-                    != inside.contains(envelope.to().toString()));
+        stage.lose(envelope ->
+            inside.contains(envelope.from().toString())
+                != inside.contains(envelope.to().toString()));
       }
       default -> stage.lose(envelope -> false);
     }

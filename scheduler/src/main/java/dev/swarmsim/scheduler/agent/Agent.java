@@ -241,12 +241,11 @@ public final class Agent {
     }
     reporter
         .wake(nowNanos)
-        .ifPresent(
-            request ->
-                session.send(
-                    SwarmMessage.newBuilder()
-                        .setTaskStatusRequest(
-                            request.setNodeId(nodeId).setSessionId(sessionId.get()))));
+        .ifPresent(request ->
+            session.send(
+                SwarmMessage.newBuilder()
+                    .setTaskStatusRequest(
+                        request.setNodeId(nodeId).setSessionId(sessionId.get()))));
   }
 
   private void effect(AgentEffect effect) {

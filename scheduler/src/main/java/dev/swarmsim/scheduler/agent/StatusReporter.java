@@ -69,10 +69,9 @@ final class StatusReporter {
     awaitsReply = true;
     deadlineNanos = nowNanos + TIMEOUT_NANOS;
     var request = TaskStatusRequest.newBuilder().setBatch(batch);
-    sent.forEach(
-        (taskId, status) ->
-            request.addUpdates(
-                TaskStatusRequest.Update.newBuilder().setTaskId(taskId).setStatus(status)));
+    sent.forEach((taskId, status) ->
+        request.addUpdates(
+            TaskStatusRequest.Update.newBuilder().setTaskId(taskId).setStatus(status)));
     return Optional.of(request);
   }
 

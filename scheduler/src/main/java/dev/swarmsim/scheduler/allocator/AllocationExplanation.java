@@ -66,10 +66,9 @@ public final class AllocationExplanation {
     }
     for (NetworkAttachmentConfig requested : task.getSpec().getNetworksList()) {
       network(requested.getTarget())
-          .or(
-              () ->
-                  view.get(ObjectKind.NETWORK, requested.getTarget())
-                      .flatMap(n -> address(n, requested)))
+          .or(() ->
+              view.get(ObjectKind.NETWORK, requested.getTarget())
+                  .flatMap(n -> address(n, requested)))
           .ifPresent(reasons::add);
     }
     return reasons.isEmpty() ? List.of(new AllocationReason.NotYet()) : reasons;
@@ -116,11 +115,8 @@ public final class AllocationExplanation {
         service.getEndpoint().getVirtualIpsList().stream()
             .anyMatch(vip -> vip.getNetworkId().equals(networkId));
     return network(networkId)
-        .or(
-            () ->
-                has
-                    ? Optional.empty()
-                    : view.get(ObjectKind.NETWORK, networkId).flatMap(this::full));
+        .or(() ->
+            has ? Optional.empty() : view.get(ObjectKind.NETWORK, networkId).flatMap(this::full));
   }
 
   private void ports(Service service, List<AllocationReason> reasons) {

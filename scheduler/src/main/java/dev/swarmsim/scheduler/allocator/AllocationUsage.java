@@ -80,10 +80,9 @@ final class AllocationUsage {
 
   private static boolean isOn(List<NetworkAttachment> attachments, String networkId) {
     return attachments.stream()
-        .anyMatch(
-            attachment ->
-                attachment.getNetwork().getId().equals(networkId)
-                    && attachment.getAddressesCount() > 0);
+        .anyMatch(attachment ->
+            attachment.getNetwork().getId().equals(networkId)
+                && attachment.getAddressesCount() > 0);
   }
 
   /** Returns the number of free ports in the dynamic range. */

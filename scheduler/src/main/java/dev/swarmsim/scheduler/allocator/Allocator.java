@@ -231,13 +231,12 @@ public final class Allocator implements ControlLoop {
       return true;
     }
     Optional<Network> allocated = addresses.allocate(network.get());
-    allocated.ifPresent(
-        done -> {
-          batch.update(ObjectKind.NETWORK, done);
-          if (Networks.isIngress(done)) {
-            nodeAddresses.trackAll(batch.view(), done);
-          }
-        });
+    allocated.ifPresent(done -> {
+      batch.update(ObjectKind.NETWORK, done);
+      if (Networks.isIngress(done)) {
+        nodeAddresses.trackAll(batch.view(), done);
+      }
+    });
     return allocated.isPresent();
   }
 

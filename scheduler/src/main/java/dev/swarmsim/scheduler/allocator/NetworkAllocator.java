@@ -156,18 +156,14 @@ final class NetworkAllocator {
   private Optional<IpamConfig> cut(IpamConfig config, List<AddressPool> pools) {
     if (config.getSubnet().contains(":")) {
       return Cidr.parse(config.getSubnet())
-          .filter(
-              requested ->
-                  ipv6Subnets.values().stream()
-                      .flatMap(List::stream)
-                      .noneMatch(requested::overlaps))
-          .map(
-              free ->
-                  config.getGateway().isEmpty()
-                      ? config.toBuilder()
-                          .setGateway(free.firstHost(Cidr.parse(config.getRange()).orElse(free)))
-                          .build()
-                      : config);
+          .filter(requested ->
+              ipv6Subnets.values().stream().flatMap(List::stream).noneMatch(requested::overlaps))
+          .map(free ->
+              config.getGateway().isEmpty()
+                  ? config.toBuilder()
+                      .setGateway(free.firstHost(Cidr.parse(config.getRange()).orElse(free)))
+                      .build()
+                  : config);
     }
     Optional<Subnet> subnet =
         config.getSubnet().isEmpty()
@@ -255,11 +251,10 @@ final class NetworkAllocator {
   /** Releases an address. Unknown addresses are ignored. */
   void release(String networkId, String address) {
     Ipv4.parse(withoutPrefix(address))
-        .ifPresent(
-            number ->
-                pools(networkId).stream()
-                    .filter(pool -> pool.subnet().contains(number))
-                    .forEach(pool -> pool.release(number)));
+        .ifPresent(number ->
+            pools(networkId).stream()
+                .filter(pool -> pool.subnet().contains(number))
+                .forEach(pool -> pool.release(number)));
   }
 
   private List<AddressPool> pools(String networkId) {
@@ -268,12 +263,11 @@ final class NetworkAllocator {
 
   private static void reserve(AddressPool pool, String address) {
     Ipv4.parse(address)
-        .ifPresent(
-            number -> {
-              if (pool.subnet().contains(number)) {
-                pool.allocate(number);
-              }
-            });
+        .ifPresent(number -> {
+          if (pool.subnet().contains(number)) {
+            pool.allocate(number);
+          }
+        });
   }
 
   private static String withoutPrefix(String address) {

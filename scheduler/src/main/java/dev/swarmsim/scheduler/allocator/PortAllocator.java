@@ -99,11 +99,10 @@ final class PortAllocator {
   private static Optional<PortConfig> kept(List<PortConfig> previous, PortConfig port) {
     Optional<PortConfig> match =
         previous.stream()
-            .filter(
-                earlier ->
-                    earlier.getPublishedPort() >= FIRST
-                        && earlier.getPublishedPort() <= LAST
-                        && earlier.toBuilder().setPublishedPort(0).build().equals(port))
+            .filter(earlier ->
+                earlier.getPublishedPort() >= FIRST
+                    && earlier.getPublishedPort() <= LAST
+                    && earlier.toBuilder().setPublishedPort(0).build().equals(port))
             .findFirst();
     match.ifPresent(previous::remove);
     return match;

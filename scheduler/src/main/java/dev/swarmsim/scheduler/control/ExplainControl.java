@@ -55,9 +55,8 @@ final class ExplainControl {
             .setMemoryBytes(verdict.memoryBytes());
     verdict
         .generic()
-        .forEach(
-            (kind, count) ->
-                left.addGeneric(GenericResource.newBuilder().setKind(kind).setCount(count)));
+        .forEach((kind, count) ->
+            left.addGeneric(GenericResource.newBuilder().setKind(kind).setCount(count)));
     var message =
         TaskExplanation.Verdict.newBuilder()
             .setNodeId(verdict.nodeId())

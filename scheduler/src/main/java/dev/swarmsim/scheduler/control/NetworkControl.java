@@ -45,12 +45,11 @@ final class NetworkControl {
 
   private static void requireNoIngress(StoreView view) {
     view.ingress()
-        .ifPresent(
-            present -> {
-              throw new ControlException(
-                  ControlError.Code.ALREADY_EXISTS,
-                  "ingress network (" + present.getId() + ") is already present");
-            });
+        .ifPresent(present -> {
+          throw new ControlException(
+              ControlError.Code.ALREADY_EXISTS,
+              "ingress network (" + present.getId() + ") is already present");
+        });
   }
 
   /** Removes a network. Fails while a service references it or an active task is attached. */

@@ -62,10 +62,9 @@ final class NetworkSpecRules {
   private static void check(IpamConfig config) {
     Cidr subnet =
         Cidr.parse(config.getSubnet())
-            .orElseThrow(
-                () ->
-                    ControlException.invalid(
-                        "ipam configuration: invalid subnet " + config.getSubnet()));
+            .orElseThrow(() ->
+                ControlException.invalid(
+                    "ipam configuration: invalid subnet " + config.getSubnet()));
     if (!config.getRange().isEmpty()) {
       if (Cidr.parse(config.getRange()).isEmpty()) {
         throw ControlException.invalid("ipam configuration: invalid range " + config.getRange());

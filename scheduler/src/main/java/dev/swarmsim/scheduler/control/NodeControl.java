@@ -60,10 +60,8 @@ final class NodeControl {
         tx -> {
           requireRemovable(stored(tx, id), request.getForce());
           tx.cluster()
-              .ifPresent(
-                  cluster ->
-                      tx.update(
-                          ObjectKind.CLUSTER, cluster.toBuilder().addRemovedNodes(id).build()));
+              .ifPresent(cluster ->
+                  tx.update(ObjectKind.CLUSTER, cluster.toBuilder().addRemovedNodes(id).build()));
           tx.tasksOfNode(id).forEach(task -> orphan(tx, task));
           tx.delete(ObjectKind.NODE, id);
         },

@@ -218,10 +218,9 @@ final class AgentSessions {
         .view()
         .get(ObjectKind.NODE, nodeId)
         .flatMap(node -> session.updateIfChanged(node, sentInfo))
-        .ifPresent(
-            update ->
-                outbox.send(
-                    nodeId, session.address(), SwarmMessage.newBuilder().setSessionUpdate(update)));
+        .ifPresent(update ->
+            outbox.send(
+                nodeId, session.address(), SwarmMessage.newBuilder().setSessionUpdate(update)));
   }
 
   private AgentSession.ClusterInfo clusterInfo() {

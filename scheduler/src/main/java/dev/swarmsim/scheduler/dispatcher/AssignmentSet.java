@@ -100,9 +100,8 @@ final class AssignmentSet {
       return Optional.empty();
     }
     var message = message();
-    changes.forEach(
-        (taskId, task) ->
-            task.ifPresentOrElse(message::addUpdate, () -> message.addRemove(taskId)));
+    changes.forEach((taskId, task) ->
+        task.ifPresentOrElse(message::addUpdate, () -> message.addRemove(taskId)));
     changes.clear();
     return Optional.of(message.build());
   }

@@ -77,11 +77,10 @@ public final class Dispatcher implements ControlLoop {
     for (StoreEvent<?> event : events) {
       event
           .about(ObjectKind.TASK)
-          .ifPresent(
-              change ->
-                  sessions
-                      .open(change.object().getNodeId())
-                      .ifPresent(session -> tasks.changed(nowNanos, session, change)));
+          .ifPresent(change ->
+              sessions
+                  .open(change.object().getNodeId())
+                  .ifPresent(session -> tasks.changed(nowNanos, session, change)));
       if (event.kind() == ObjectKind.NODE) {
         nodeChanged(event.as(ObjectKind.NODE));
       }

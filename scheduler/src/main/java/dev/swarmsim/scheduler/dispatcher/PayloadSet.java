@@ -62,14 +62,13 @@ final class PayloadSet<T> {
 
   /** Emits and clears the pending changes. Payloads no longer in the store are not sent. */
   void drain(Consumer<T> update, Consumer<String> remove) {
-    changes.forEach(
-        (id, desired) -> {
-          if (desired) {
-            view.get(kind, id).ifPresent(update);
-          } else {
-            remove.accept(id);
-          }
-        });
+    changes.forEach((id, desired) -> {
+      if (desired) {
+        view.get(kind, id).ifPresent(update);
+      } else {
+        remove.accept(id);
+      }
+    });
     changes.clear();
   }
 }

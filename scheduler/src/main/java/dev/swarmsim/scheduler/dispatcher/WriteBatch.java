@@ -134,13 +134,12 @@ final class WriteBatch {
 
   private static void writeNode(Transaction tx, String nodeId, UnaryOperator<Node> change) {
     tx.get(ObjectKind.NODE, nodeId)
-        .ifPresent(
-            node -> {
-              var changed = change.apply(node);
-              if (!changed.equals(node)) {
-                tx.update(ObjectKind.NODE, changed);
-              }
-            });
+        .ifPresent(node -> {
+          var changed = change.apply(node);
+          if (!changed.equals(node)) {
+            tx.update(ObjectKind.NODE, changed);
+          }
+        });
   }
 
   private void writeTask(Transaction tx, String taskId, TaskStatus status) {

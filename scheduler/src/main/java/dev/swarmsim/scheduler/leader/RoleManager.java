@@ -52,11 +52,10 @@ final class RoleManager implements ControlLoop {
     for (StoreEvent<?> event : events) {
       event
           .about(ObjectKind.NODE)
-          .ifPresent(
-              node -> {
-                pending.add(node.object().getId());
-                reconcile(node.object().getId());
-              });
+          .ifPresent(node -> {
+            pending.add(node.object().getId());
+            reconcile(node.object().getId());
+          });
     }
     setTimer(nowNanos);
   }
@@ -128,13 +127,12 @@ final class RoleManager implements ControlLoop {
   private List<Member> transferTargets() {
     return members.members().stream()
         .filter(member -> !member.nodeId().equals(self))
-        .filter(
-            member ->
-                transactor
-                    .view()
-                    .get(ObjectKind.NODE, member.nodeId())
-                    .filter(node -> !isDemoted(node))
-                    .isPresent())
+        .filter(member ->
+            transactor
+                .view()
+                .get(ObjectKind.NODE, member.nodeId())
+                .filter(node -> !isDemoted(node))
+                .isPresent())
         .toList();
   }
 

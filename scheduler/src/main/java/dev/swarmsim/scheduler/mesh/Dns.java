@@ -57,11 +57,10 @@ public final class Dns {
             .filter(task -> hasName(task, networkId, service) || isContainer(task, query))
             .toList();
     return tasks.stream()
-        .map(
-            task ->
-                each || isContainer(task, query)
-                    ? address(task, networkId)
-                    : vip(task, networkId).orElseGet(() -> address(task, networkId)))
+        .map(task ->
+            each || isContainer(task, query)
+                ? address(task, networkId)
+                : vip(task, networkId).orElseGet(() -> address(task, networkId)))
         .distinct()
         .toList();
   }

@@ -34,9 +34,8 @@ public final class RoutingMesh {
   public static boolean publishes(
       Task task, PortConfig.Protocol protocol, int port, PortConfig.PublishMode mode) {
     return ports(task, mode)
-        .anyMatch(
-            published ->
-                published.getProtocol() == protocol && published.getPublishedPort() == port);
+        .anyMatch(published ->
+            published.getProtocol() == protocol && published.getPublishedPort() == port);
   }
 
   /** Returns a running task's ports in the given mode. Host-mode ports come from its status. */

@@ -175,15 +175,14 @@ public final class TaskReaper implements ControlLoop {
     if (limit < 0) {
       return true;
     }
-    instances.removeIf(
-        instance -> {
-          List<String> ids = bySlot.getOrDefault(new ServiceSlot(serviceId, instance), List.of());
-          return ids.size() <= limit
-              || prune(
-                  ids.stream().flatMap(id -> view.get(ObjectKind.TASK, id).stream()).toList(),
-                  limit,
-                  toDelete);
-        });
+    instances.removeIf(instance -> {
+      List<String> ids = bySlot.getOrDefault(new ServiceSlot(serviceId, instance), List.of());
+      return ids.size() <= limit
+          || prune(
+              ids.stream().flatMap(id -> view.get(ObjectKind.TASK, id).stream()).toList(),
+              limit,
+              toDelete);
+    });
     return instances.isEmpty();
   }
 

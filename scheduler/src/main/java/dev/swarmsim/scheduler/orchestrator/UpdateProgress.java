@@ -44,12 +44,11 @@ final class UpdateProgress {
               rollback ? UpdateStatus.State.ROLLBACK_COMPLETED : UpdateStatus.State.COMPLETED;
           String message = rollback ? "rollback completed" : "update completed";
           return inState(service, state, message)
-              .map(
-                  done -> {
-                    Service.Builder builder = done.toBuilder();
-                    builder.getUpdateStatusBuilder().setCompletedAt(now);
-                    return builder.build();
-                  });
+              .map(done -> {
+                Service.Builder builder = done.toBuilder();
+                builder.getUpdateStatusBuilder().setCompletedAt(now);
+                return builder.build();
+              });
         });
   }
 
@@ -74,14 +73,13 @@ final class UpdateProgress {
             return Optional.empty();
           }
           return inState(service, UpdateStatus.State.ROLLBACK_STARTED, message)
-              .map(
-                  back ->
-                      back.toBuilder()
-                          .setSpec(service.getPreviousSpec())
-                          .setSpecVersion(service.getPreviousSpecVersion())
-                          .clearPreviousSpec()
-                          .clearPreviousSpecVersion()
-                          .build());
+              .map(back ->
+                  back.toBuilder()
+                      .setSpec(service.getPreviousSpec())
+                      .setSpecVersion(service.getPreviousSpecVersion())
+                      .clearPreviousSpec()
+                      .clearPreviousSpecVersion()
+                      .build());
         });
   }
 

@@ -53,10 +53,8 @@ public final class AvailableResources {
         && (requested.getMemoryBytes() == 0 || requested.getMemoryBytes() <= memoryBytes)
         && requested.getGenericList().stream()
             // SwarmKit accepts a reservation by name, but finds no node for it.
-            .allMatch(
-                request ->
-                    request.getName().isEmpty()
-                        && request.getCount() <= generic(request.getKind()));
+            .allMatch(request ->
+                request.getName().isEmpty() && request.getCount() <= generic(request.getKind()));
   }
 
   /**

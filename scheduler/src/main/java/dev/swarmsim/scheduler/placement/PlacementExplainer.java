@@ -79,16 +79,15 @@ public final class PlacementExplainer {
     FilterPipeline pipeline = new FilterPipeline(task);
     ToIntFunction<String> counts = failures.counts(task, nowNanos);
     return nodes.stream()
-        .map(
-            info ->
-                NodeVerdict.of(
-                    info,
-                    pipeline.failedFilters(info).stream()
-                        .map(filter -> refusal(filter, task, info))
-                        .toList(),
-                    task.getServiceId(),
-                    counts.applyAsInt(info.id()),
-                    holders(task, info)))
+        .map(info ->
+            NodeVerdict.of(
+                info,
+                pipeline.failedFilters(info).stream()
+                    .map(filter -> refusal(filter, task, info))
+                    .toList(),
+                task.getServiceId(),
+                counts.applyAsInt(info.id()),
+                holders(task, info)))
         .toList();
   }
 
@@ -112,13 +111,12 @@ public final class PlacementExplainer {
   private static List<Rank> ranking(List<NodeVerdict> verdicts) {
     return verdicts.stream()
         .filter(NodeVerdict::passes)
-        .map(
-            verdict ->
-                new Rank(
-                    Rank.decisive(verdict.failures()),
-                    verdict.serviceTasks(),
-                    verdict.totalTasks(),
-                    verdict.nodeId()))
+        .map(verdict ->
+            new Rank(
+                Rank.decisive(verdict.failures()),
+                verdict.serviceTasks(),
+                verdict.totalTasks(),
+                verdict.nodeId()))
         .sorted(Comparator.naturalOrder())
         .toList();
   }

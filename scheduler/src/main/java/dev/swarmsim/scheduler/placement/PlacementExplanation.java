@@ -54,14 +54,11 @@ public record PlacementExplanation(
    */
   public String whyWinner() {
     return choice
-        .map(
-            why ->
-                branchText(why)
-                    + why.runnerUp()
-                        .map(
-                            other ->
-                                why.winner().reasonOver(other) + " than node " + other.nodeId())
-                        .orElse("the only suitable node"))
+        .map(why ->
+            branchText(why)
+                + why.runnerUp()
+                    .map(other -> why.winner().reasonOver(other) + " than node " + other.nodeId())
+                    .orElse("the only suitable node"))
         .orElse("");
   }
 

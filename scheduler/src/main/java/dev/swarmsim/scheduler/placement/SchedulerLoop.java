@@ -197,18 +197,17 @@ public final class SchedulerLoop implements ControlLoop {
       return;
     }
     passing = true;
-    submit(
-        transaction -> {
-          nodeSet.breakTiesBy(transactor.tieBreak());
-          Scheduler scheduler = new Scheduler(nodeSet, failures, transaction.nowNanos());
-          var pass = new SchedulingPass(transaction, scheduler, transactor.tieBreak());
-          decisions = pass.decide(waiting.values());
-          if (retryDue) {
-            pass.outdatedUnplaced().forEach(task -> waiting.remove(task.getId()));
-          }
-          retryDue = false;
-          writer.write(transaction, decisions);
-        });
+    submit(transaction -> {
+      nodeSet.breakTiesBy(transactor.tieBreak());
+      Scheduler scheduler = new Scheduler(nodeSet, failures, transaction.nowNanos());
+      var pass = new SchedulingPass(transaction, scheduler, transactor.tieBreak());
+      decisions = pass.decide(waiting.values());
+      if (retryDue) {
+        pass.outdatedUnplaced().forEach(task -> waiting.remove(task.getId()));
+      }
+      retryDue = false;
+      writer.write(transaction, decisions);
+    });
   }
 
   private void submit(Consumer<Transaction> body) {

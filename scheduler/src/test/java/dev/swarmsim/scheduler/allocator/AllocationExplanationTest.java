@@ -37,12 +37,11 @@ class AllocationExplanationTest {
   void fullSlash24HoldsTwoHundredAndFiftyThree() {
     bench.create(overlay("front"));
     bench.create(service("web", "front"));
-    bench.write(
-        tx -> {
-          for (int task = 0; task < 260; task++) {
-            tx.create(ObjectKind.TASK, bench.taskOf("web", "t%03d".formatted(task)).build());
-          }
-        });
+    bench.write(tx -> {
+      for (int task = 0; task < 260; task++) {
+        tx.create(ObjectKind.TASK, bench.taskOf("web", "t%03d".formatted(task)).build());
+      }
+    });
 
     assertEquals(
         "network front has 0 of 253 addresses free"

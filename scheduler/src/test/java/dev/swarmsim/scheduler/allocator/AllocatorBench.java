@@ -106,12 +106,11 @@ final class AllocatorBench implements Transactor {
 
   @Override
   public void submit(String name, Consumer<Transaction> body, Consumer<Outcome> done) {
-    queue.add(
-        () -> {
-          if (commit(body, done) && name.startsWith("allocator")) {
-            writes++;
-          }
-        });
+    queue.add(() -> {
+      if (commit(body, done) && name.startsWith("allocator")) {
+        writes++;
+      }
+    });
   }
 
   private boolean commit(Consumer<Transaction> body, Consumer<Outcome> done) {
@@ -150,21 +149,19 @@ final class AllocatorBench implements Transactor {
   }
 
   void service(String id, Consumer<Service.Builder> change) {
-    write(
-        tx -> {
-          var service = tx.get(ObjectKind.SERVICE, id).orElseThrow().toBuilder();
-          change.accept(service);
-          tx.update(ObjectKind.SERVICE, service.build());
-        });
+    write(tx -> {
+      var service = tx.get(ObjectKind.SERVICE, id).orElseThrow().toBuilder();
+      change.accept(service);
+      tx.update(ObjectKind.SERVICE, service.build());
+    });
   }
 
   void task(String id, Consumer<Task.Builder> change) {
-    write(
-        tx -> {
-          var task = tx.get(ObjectKind.TASK, id).orElseThrow().toBuilder();
-          change.accept(task);
-          tx.update(ObjectKind.TASK, task.build());
-        });
+    write(tx -> {
+      var task = tx.get(ObjectKind.TASK, id).orElseThrow().toBuilder();
+      change.accept(task);
+      tx.update(ObjectKind.TASK, task.build());
+    });
   }
 
   /** Shuts a task down and ends it. */
@@ -291,11 +288,8 @@ final class AllocatorBench implements Transactor {
 
   private static List<String> described(List<NetworkAttachment> attachments) {
     return attachments.stream()
-        .map(
-            attachment ->
-                attachment.getNetwork().getId()
-                    + " "
-                    + String.join(",", attachment.getAddressesList()))
+        .map(attachment ->
+            attachment.getNetwork().getId() + " " + String.join(",", attachment.getAddressesList()))
         .toList();
   }
 

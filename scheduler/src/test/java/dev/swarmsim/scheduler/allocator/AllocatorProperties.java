@@ -173,18 +173,17 @@ class AllocatorProperties {
     bench
         .view()
         .all(ObjectKind.SERVICE)
-        .forEach(
-            service -> {
-              service
-                  .getEndpoint()
-                  .getVirtualIpsList()
-                  .forEach(vip -> once(given, vip.getNetworkId() + " " + vip.getAddress()));
-              for (PortConfig port : service.getEndpoint().getPortsList()) {
-                if (Networks.isIngress(port)) {
-                  once(given, port.getProtocol() + " " + port.getPublishedPort());
-                }
-              }
-            });
+        .forEach(service -> {
+          service
+              .getEndpoint()
+              .getVirtualIpsList()
+              .forEach(vip -> once(given, vip.getNetworkId() + " " + vip.getAddress()));
+          for (PortConfig port : service.getEndpoint().getPortsList()) {
+            if (Networks.isIngress(port)) {
+              once(given, port.getProtocol() + " " + port.getPublishedPort());
+            }
+          }
+        });
     for (Task task : bench.view().all(ObjectKind.TASK)) {
       if (!TaskAddresses.isDead(task)) {
         once(given, task.getNetworksList());

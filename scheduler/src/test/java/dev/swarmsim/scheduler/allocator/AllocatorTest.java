@@ -145,19 +145,18 @@ class AllocatorTest {
   @Test
   void missingDependenciesMayArriveInAnyOrder() {
     var bench = AllocatorBench.open();
-    bench.withoutLeader(
-        tx -> {
-          var service = service("web", "front").build();
-          tx.create(ObjectKind.SERVICE, service);
-          tx.create(
-              ObjectKind.TASK,
-              dev.swarmsim.scheduler.model.Task.newBuilder()
-                  .setId("t1")
-                  .setServiceId("web")
-                  .setSpec(service.getSpec().getTask())
-                  .setDesiredState(TaskState.RUNNING)
-                  .build());
-        });
+    bench.withoutLeader(tx -> {
+      var service = service("web", "front").build();
+      tx.create(ObjectKind.SERVICE, service);
+      tx.create(
+          ObjectKind.TASK,
+          dev.swarmsim.scheduler.model.Task.newBuilder()
+              .setId("t1")
+              .setServiceId("web")
+              .setSpec(service.getSpec().getTask())
+              .setDesiredState(TaskState.RUNNING)
+              .build());
+    });
     bench.newLeader();
     assertTrue(bench.isNew("t1"));
 
@@ -207,11 +206,10 @@ class AllocatorTest {
     bench.create(bench.taskOf("a", "a2"));
     bench.assign("a1", "n1");
     bench.end("a2");
-    bench.withoutLeader(
-        tx -> {
-          tx.create(ObjectKind.NETWORK, overlay("back").build());
-          tx.create(ObjectKind.SERVICE, service("b", "front", "back").build());
-        });
+    bench.withoutLeader(tx -> {
+      tx.create(ObjectKind.NETWORK, overlay("back").build());
+      tx.create(ObjectKind.SERVICE, service("b", "front", "back").build());
+    });
 
     bench.newLeader();
 
@@ -277,12 +275,11 @@ class AllocatorTest {
     bench.create(service("a", "front"));
     int before = bench.writes();
 
-    bench.write(
-        tx -> {
-          for (int task = 0; task < 100; task++) {
-            tx.create(ObjectKind.TASK, bench.taskOf("a", "t" + task).build());
-          }
-        });
+    bench.write(tx -> {
+      for (int task = 0; task < 100; task++) {
+        tx.create(ObjectKind.TASK, bench.taskOf("a", "t" + task).build());
+      }
+    });
 
     assertEquals(before + 1, bench.writes());
   }

@@ -140,15 +140,13 @@ final class ClusterControlTest {
     String expected = cluster().getRootRotation();
     var tokensMeanwhile = digest();
 
-    host.write(
-        tx ->
-            tx.all(ObjectKind.NODE)
-                .forEach(
-                    node -> {
-                      var renewed = node.toBuilder();
-                      renewed.getDescriptionBuilder().setRootDigest(expected);
-                      tx.update(ObjectKind.NODE, renewed.build());
-                    }));
+    host.write(tx ->
+        tx.all(ObjectKind.NODE)
+            .forEach(node -> {
+              var renewed = node.toBuilder();
+              renewed.getDescriptionBuilder().setRootDigest(expected);
+              tx.update(ObjectKind.NODE, renewed.build());
+            }));
     host.pass(3_000_000_000L);
     host.commitAll();
 

@@ -81,19 +81,17 @@ final class ControlProperties {
   }
 
   private static void populate(FakeHost host, RandomGenerator random) {
-    host.write(
-        tx -> {
-          for (int n = 1; n <= 3; n++) {
-            tx.create(ObjectKind.NODE, Requests.node("w" + n, Role.WORKER));
-          }
-          for (int n = 1; n <= 8; n++) {
-            var task =
-                Requests.task(
-                    "t" + n, "s1", STATES.get(random.nextInt(STATES.size())), TaskState.RUNNING);
-            tx.create(
-                ObjectKind.TASK, task.toBuilder().setNodeId("w" + random.nextInt(1, 4)).build());
-          }
-        });
+    host.write(tx -> {
+      for (int n = 1; n <= 3; n++) {
+        tx.create(ObjectKind.NODE, Requests.node("w" + n, Role.WORKER));
+      }
+      for (int n = 1; n <= 8; n++) {
+        var task =
+            Requests.task(
+                "t" + n, "s1", STATES.get(random.nextInt(STATES.size())), TaskState.RUNNING);
+        tx.create(ObjectKind.TASK, task.toBuilder().setNodeId("w" + random.nextInt(1, 4)).build());
+      }
+    });
   }
 
   private static ControlRequest request(FakeHost host, RandomGenerator random) {

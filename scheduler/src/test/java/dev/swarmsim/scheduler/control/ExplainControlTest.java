@@ -20,12 +20,11 @@ final class ExplainControlTest {
 
   @Test
   void pendingTaskIsExplainedPerNodeWithDockersMessagesAndNumbers() {
-    host.write(
-        tx -> {
-          tx.delete(ObjectKind.NODE, FakeHost.SELF);
-          tx.create(ObjectKind.NODE, node("n1", 1));
-          tx.create(ObjectKind.TASK, pending("t1", 2));
-        });
+    host.write(tx -> {
+      tx.delete(ObjectKind.NODE, FakeHost.SELF);
+      tx.create(ObjectKind.NODE, node("n1", 1));
+      tx.create(ObjectKind.TASK, pending("t1", 2));
+    });
 
     TaskExplanation why = host.ask(explain("t1")).getTaskExplanation();
 
@@ -39,15 +38,14 @@ final class ExplainControlTest {
 
   @Test
   void winnerIsNamedWithItsReasonAndTheRankingBehindIt() {
-    host.write(
-        tx -> {
-          tx.create(ObjectKind.NODE, node("n1", 4));
-          tx.create(ObjectKind.NODE, node("n2", 4));
-          Task.Builder other = pending("t1", 1).toBuilder().setNodeId("n1");
-          other.getStatusBuilder().setState(TaskState.RUNNING);
-          tx.create(ObjectKind.TASK, other.build());
-          tx.create(ObjectKind.TASK, pending("t2", 1));
-        });
+    host.write(tx -> {
+      tx.create(ObjectKind.NODE, node("n1", 4));
+      tx.create(ObjectKind.NODE, node("n2", 4));
+      Task.Builder other = pending("t1", 1).toBuilder().setNodeId("n1");
+      other.getStatusBuilder().setState(TaskState.RUNNING);
+      tx.create(ObjectKind.TASK, other.build());
+      tx.create(ObjectKind.TASK, pending("t2", 1));
+    });
 
     TaskExplanation why = host.ask(explain("t2")).getTaskExplanation();
 

@@ -177,13 +177,12 @@ final class NodeControlTest {
   @Test
   void unfinishedTasksOfARemovedNodeAreOrphanedAndFinishedOnesKept() {
     worker("w1");
-    host.write(
-        tx -> {
-          tx.create(ObjectKind.TASK, task("t1", "s1", TaskState.RUNNING, TaskState.RUNNING));
-          tx.create(ObjectKind.TASK, task("t2", "s1", TaskState.ASSIGNED, TaskState.RUNNING));
-          tx.create(ObjectKind.TASK, task("t3", "s1", TaskState.COMPLETE, TaskState.SHUTDOWN));
-          tx.create(ObjectKind.TASK, task("t4", "s1", TaskState.FAILED, TaskState.SHUTDOWN));
-        });
+    host.write(tx -> {
+      tx.create(ObjectKind.TASK, task("t1", "s1", TaskState.RUNNING, TaskState.RUNNING));
+      tx.create(ObjectKind.TASK, task("t2", "s1", TaskState.ASSIGNED, TaskState.RUNNING));
+      tx.create(ObjectKind.TASK, task("t3", "s1", TaskState.COMPLETE, TaskState.SHUTDOWN));
+      tx.create(ObjectKind.TASK, task("t4", "s1", TaskState.FAILED, TaskState.SHUTDOWN));
+    });
 
     host.ask(removeNode("w1", false));
 
@@ -234,13 +233,12 @@ final class NodeControlTest {
   }
 
   private void ready(String id) {
-    host.write(
-        tx ->
-            tx.update(
-                ObjectKind.NODE,
-                read(id).toBuilder()
-                    .setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.READY))
-                    .build()));
+    host.write(tx ->
+        tx.update(
+            ObjectKind.NODE,
+            read(id).toBuilder()
+                .setStatus(NodeStatus.newBuilder().setState(NodeStatus.State.READY))
+                .build()));
   }
 
   private ControlError rejection(ControlRequest request) {

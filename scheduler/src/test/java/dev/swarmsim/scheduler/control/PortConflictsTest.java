@@ -64,12 +64,11 @@ final class PortConflictsTest {
   @Test
   void allocatedPortIsTakenToo() {
     var service = created(publishing("a", PublishMode.INGRESS, 0));
-    host.write(
-        tx -> {
-          var allocated = service.toBuilder();
-          allocated.getEndpointBuilder().addPorts(port(PublishMode.INGRESS, 30000));
-          tx.update(ObjectKind.SERVICE, allocated.build());
-        });
+    host.write(tx -> {
+      var allocated = service.toBuilder();
+      allocated.getEndpointBuilder().addPorts(port(PublishMode.INGRESS, 30000));
+      tx.update(ObjectKind.SERVICE, allocated.build());
+    });
 
     assertEquals(
         invalid(

@@ -81,13 +81,12 @@ final class ServiceControlTest {
   @Test
   void updateClearsThePreviousUpdateStatus() {
     var service = created(spec("web"));
-    host.write(
-        tx ->
-            tx.update(
-                ObjectKind.SERVICE,
-                service.toBuilder()
-                    .setUpdateStatus(UpdateStatus.newBuilder().setState(UpdateStatus.State.PAUSED))
-                    .build()));
+    host.write(tx ->
+        tx.update(
+            ObjectKind.SERVICE,
+            service.toBuilder()
+                .setUpdateStatus(UpdateStatus.newBuilder().setState(UpdateStatus.State.PAUSED))
+                .build()));
 
     var read = host.store().named(ObjectKind.SERVICE, "web").orElseThrow();
     assertFalse(host.ask(updateService(read, spec("web"))).getService().hasUpdateStatus());
@@ -196,11 +195,9 @@ final class ServiceControlTest {
   @Test
   void removedServiceIsGoneImmediatelyAndItsTasksAreNot() {
     var service = created(spec("web"));
-    host.write(
-        tx ->
-            tx.create(
-                ObjectKind.TASK,
-                task("t1", service.getId(), TaskState.RUNNING, TaskState.RUNNING)));
+    host.write(tx ->
+        tx.create(
+            ObjectKind.TASK, task("t1", service.getId(), TaskState.RUNNING, TaskState.RUNNING)));
 
     assertTrue(host.ask(removeService(service.getId())).hasDone());
 
@@ -211,15 +208,14 @@ final class ServiceControlTest {
   @Test
   void runningCountUsesTheObservedState() {
     var service = created(spec("web"));
-    host.write(
-        tx -> {
-          for (int n = 1; n <= 4; n++) {
-            var desired = n <= 3 ? TaskState.RUNNING : TaskState.SHUTDOWN;
-            tx.create(ObjectKind.TASK, task("t" + n, service.getId(), TaskState.RUNNING, desired));
-          }
-          tx.create(
-              ObjectKind.TASK, task("t5", service.getId(), TaskState.PREPARED, TaskState.RUNNING));
-        });
+    host.write(tx -> {
+      for (int n = 1; n <= 4; n++) {
+        var desired = n <= 3 ? TaskState.RUNNING : TaskState.SHUTDOWN;
+        tx.create(ObjectKind.TASK, task("t" + n, service.getId(), TaskState.RUNNING, desired));
+      }
+      tx.create(
+          ObjectKind.TASK, task("t5", service.getId(), TaskState.PREPARED, TaskState.RUNNING));
+    });
 
     assertEquals(count(4, 3), host.ask(listServices()).getServices().getCounts(0));
   }
@@ -229,15 +225,12 @@ final class ServiceControlTest {
     var global =
         spec("agent").toBuilder().setGlobal(ServiceSpec.Global.getDefaultInstance()).build();
     var service = created(global);
-    host.write(
-        tx -> {
-          tx.create(
-              ObjectKind.TASK, task("t1", service.getId(), TaskState.RUNNING, TaskState.RUNNING));
-          tx.create(
-              ObjectKind.TASK, task("t2", service.getId(), TaskState.RUNNING, TaskState.SHUTDOWN));
-          tx.create(
-              ObjectKind.TASK, task("t3", service.getId(), TaskState.PENDING, TaskState.RUNNING));
-        });
+    host.write(tx -> {
+      tx.create(ObjectKind.TASK, task("t1", service.getId(), TaskState.RUNNING, TaskState.RUNNING));
+      tx.create(
+          ObjectKind.TASK, task("t2", service.getId(), TaskState.RUNNING, TaskState.SHUTDOWN));
+      tx.create(ObjectKind.TASK, task("t3", service.getId(), TaskState.PENDING, TaskState.RUNNING));
+    });
 
     assertEquals(count(2, 2), host.ask(listServices()).getServices().getCounts(0));
   }

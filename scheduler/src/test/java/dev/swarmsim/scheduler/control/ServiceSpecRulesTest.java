@@ -74,12 +74,11 @@ final class ServiceSpecRulesTest {
 
   @Test
   void minimumAmountsAreAccepted() {
-    accepted(
-        spec ->
-            spec.getTaskBuilder()
-                .getReservationsBuilder()
-                .setNanoCpus(1_000_000)
-                .setMemoryBytes(4 << 20));
+    accepted(spec ->
+        spec.getTaskBuilder()
+            .getReservationsBuilder()
+            .setNanoCpus(1_000_000)
+            .setMemoryBytes(4 << 20));
   }
 
   @Test
@@ -130,32 +129,28 @@ final class ServiceSpecRulesTest {
   void publishedPortMustBeUnique() {
     assertEquals(
         invalid("EndpointSpec: duplicate published ports provided"),
-        rejection(
-            spec ->
-                spec.getEndpointBuilder()
-                    .addPorts(port(PublishMode.INGRESS, 80))
-                    .addPorts(port(PublishMode.HOST, 80))));
-    accepted(
-        spec ->
+        rejection(spec ->
             spec.getEndpointBuilder()
-                .addPorts(port(PublishMode.INGRESS, 0))
-                .addPorts(port(PublishMode.INGRESS, 0)));
+                .addPorts(port(PublishMode.INGRESS, 80))
+                .addPorts(port(PublishMode.HOST, 80))));
+    accepted(spec ->
+        spec.getEndpointBuilder()
+            .addPorts(port(PublishMode.INGRESS, 0))
+            .addPorts(port(PublishMode.INGRESS, 0)));
   }
 
   @Test
   void dnsRoundRobinCannotPublishThroughIngress() {
     assertEquals(
         invalid("EndpointSpec: port published with ingress mode can't be used with dnsrr mode"),
-        rejection(
-            spec ->
-                spec.getEndpointBuilder()
-                    .setMode(EndpointSpec.Mode.DNSRR)
-                    .addPorts(port(PublishMode.INGRESS, 80))));
-    accepted(
-        spec ->
+        rejection(spec ->
             spec.getEndpointBuilder()
                 .setMode(EndpointSpec.Mode.DNSRR)
-                .addPorts(port(PublishMode.HOST, 80)));
+                .addPorts(port(PublishMode.INGRESS, 80))));
+    accepted(spec ->
+        spec.getEndpointBuilder()
+            .setMode(EndpointSpec.Mode.DNSRR)
+            .addPorts(port(PublishMode.HOST, 80)));
   }
 
   private static Consumer<ServiceSpec.Builder> named(String name) {

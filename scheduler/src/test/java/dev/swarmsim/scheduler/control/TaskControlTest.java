@@ -20,11 +20,10 @@ final class TaskControlTest {
 
   @Test
   void tasksAreListedInTheOrderOfTheirIds() {
-    host.write(
-        tx -> {
-          tx.create(ObjectKind.TASK, task("t2", "s1", TaskState.RUNNING, TaskState.RUNNING));
-          tx.create(ObjectKind.TASK, task("t1", "s1", TaskState.RUNNING, TaskState.RUNNING));
-        });
+    host.write(tx -> {
+      tx.create(ObjectKind.TASK, task("t2", "s1", TaskState.RUNNING, TaskState.RUNNING));
+      tx.create(ObjectKind.TASK, task("t1", "s1", TaskState.RUNNING, TaskState.RUNNING));
+    });
 
     var reply =
         host.ask(
@@ -37,12 +36,11 @@ final class TaskControlTest {
 
   @Test
   void tasksOfRemovedServicesAreFoundByTheirIds() {
-    host.write(
-        tx -> {
-          tx.create(ObjectKind.TASK, task("t1", "s2", TaskState.RUNNING, TaskState.RUNNING));
-          tx.create(ObjectKind.TASK, task("t2", "s1", TaskState.RUNNING, TaskState.RUNNING));
-          tx.create(ObjectKind.TASK, task("t3", "s3", TaskState.RUNNING, TaskState.RUNNING));
-        });
+    host.write(tx -> {
+      tx.create(ObjectKind.TASK, task("t1", "s2", TaskState.RUNNING, TaskState.RUNNING));
+      tx.create(ObjectKind.TASK, task("t2", "s1", TaskState.RUNNING, TaskState.RUNNING));
+      tx.create(ObjectKind.TASK, task("t3", "s3", TaskState.RUNNING, TaskState.RUNNING));
+    });
     var request = ControlRequest.newBuilder();
     request.getListTasksBuilder().addServices("s1").addServices("s2").addServices("s1");
 

@@ -96,10 +96,9 @@ public final class DispatcherBench implements Transactor {
   }
 
   public void desire(String taskId, TaskState desired) {
-    write(
-        tx ->
-            tx.update(
-                ObjectKind.TASK, taskIn(tx, taskId).toBuilder().setDesiredState(desired).build()));
+    write(tx ->
+        tx.update(
+            ObjectKind.TASK, taskIn(tx, taskId).toBuilder().setDesiredState(desired).build()));
   }
 
   private static Task taskIn(StoreView view, String taskId) {
@@ -235,21 +234,20 @@ public final class DispatcherBench implements Transactor {
 
   @Override
   public void submit(String name, Consumer<Transaction> body, Consumer<Outcome> done) {
-    queue.add(
-        () -> {
-          index++;
-          var entry = store.transact(now, index, body);
-          if (entry.getSerializedSize() > StoreLimits.MAX_ENTRY_BYTES) {
-            var error = new EntryRejectedException(StoreLimits.TOO_LARGE_TEXT);
-            done.accept(new Outcome.Failed(error));
-            return;
-          }
-          var events = store.apply(entry);
-          done.accept(new Outcome.Committed());
-          if (started) {
-            dispatcher.committed(now, events);
-          }
-        });
+    queue.add(() -> {
+      index++;
+      var entry = store.transact(now, index, body);
+      if (entry.getSerializedSize() > StoreLimits.MAX_ENTRY_BYTES) {
+        var error = new EntryRejectedException(StoreLimits.TOO_LARGE_TEXT);
+        done.accept(new Outcome.Failed(error));
+        return;
+      }
+      var events = store.apply(entry);
+      done.accept(new Outcome.Committed());
+      if (started) {
+        dispatcher.committed(now, events);
+      }
+    });
   }
 
   /** Holds all transactions that are submitted from now on. */

@@ -109,12 +109,11 @@ class DispatcherTest {
     bench.ask("nobody");
     var unknown = bench.last().getSessionReply().getError();
     String session = bench.register("n1");
-    bench.write(
-        tx -> {
-          tx.delete(ObjectKind.NODE, "n1");
-          var cluster = tx.cluster().orElseThrow();
-          tx.update(ObjectKind.CLUSTER, cluster.toBuilder().addRemovedNodes("n1").build());
-        });
+    bench.write(tx -> {
+      tx.delete(ObjectKind.NODE, "n1");
+      var cluster = tx.cluster().orElseThrow();
+      tx.update(ObjectKind.CLUSTER, cluster.toBuilder().addRemovedNodes("n1").build());
+    });
 
     bench.beat("n1", session);
     var heartbeat = bench.last().getHeartbeatReply().getError();
@@ -142,12 +141,11 @@ class DispatcherTest {
   @Test
   void changedPeriodActsAtTheNextHeartbeat() {
     String session = bench.register("n1");
-    bench.write(
-        tx -> {
-          var cluster = tx.cluster().orElseThrow().toBuilder();
-          cluster.getSpecBuilder().setHeartbeatPeriod(20 * SECOND);
-          tx.update(ObjectKind.CLUSTER, cluster.build());
-        });
+    bench.write(tx -> {
+      var cluster = tx.cluster().orElseThrow().toBuilder();
+      cluster.getSpecBuilder().setHeartbeatPeriod(20 * SECOND);
+      tx.update(ObjectKind.CLUSTER, cluster.build());
+    });
 
     bench.beat("n1", session);
 
@@ -204,12 +202,11 @@ class DispatcherTest {
   void nodeThatIsDownStaysDownWhenTheLeaderChanges() {
     var each = new DispatcherBench(1);
     each.addNode("n1");
-    each.write(
-        tx -> {
-          var node = tx.get(ObjectKind.NODE, "n1").orElseThrow().toBuilder();
-          node.getStatusBuilder().setState(NodeStatus.State.DOWN).setMessage("heartbeat failure");
-          tx.update(ObjectKind.NODE, node.build());
-        });
+    each.write(tx -> {
+      var node = tx.get(ObjectKind.NODE, "n1").orElseThrow().toBuilder();
+      node.getStatusBuilder().setState(NodeStatus.State.DOWN).setMessage("heartbeat failure");
+      tx.update(ObjectKind.NODE, node.build());
+    });
 
     each.start();
 
@@ -399,11 +396,10 @@ class DispatcherTest {
     bench.register("n1");
     bench.forget();
 
-    bench.write(
-        tx -> {
-          var node = tx.get(ObjectKind.NODE, "n1").orElseThrow();
-          tx.update(ObjectKind.NODE, node.toBuilder().setRole(NodeSpec.Role.MANAGER).build());
-        });
+    bench.write(tx -> {
+      var node = tx.get(ObjectKind.NODE, "n1").orElseThrow();
+      tx.update(ObjectKind.NODE, node.toBuilder().setRole(NodeSpec.Role.MANAGER).build());
+    });
     var promoted = bench.last().getSessionUpdate();
     bench.members().add(new Member(2, "n1", "n1:2377", false, true));
     bench.dispatcher().managersChanged();
@@ -429,11 +425,10 @@ class DispatcherTest {
     String root = bench.node("n1").getDescription().getRootDigest();
     bench.forget();
 
-    bench.write(
-        tx ->
-            tx.update(
-                ObjectKind.CLUSTER,
-                tx.cluster().orElseThrow().toBuilder().setRootRotation("another").build()));
+    bench.write(tx ->
+        tx.update(
+            ObjectKind.CLUSTER,
+            tx.cluster().orElseThrow().toBuilder().setRootRotation("another").build()));
 
     assertNotEquals("another", root);
     assertEquals("another", bench.last().getSessionUpdate().getRootDigest());

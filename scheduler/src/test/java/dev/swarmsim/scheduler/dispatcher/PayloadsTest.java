@@ -22,19 +22,18 @@ class PayloadsTest {
 
   @BeforeEach
   void aSecretAndAConfigAreThere() {
-    bench.write(
-        tx -> {
-          var secret = Secret.newBuilder().setId("s");
-          secret
-              .getSpecBuilder()
-              .setData(ByteString.copyFromUtf8("s3cret"))
-              .getAnnotationsBuilder()
-              .setName("s1");
-          tx.create(ObjectKind.SECRET, secret.build());
-          var config = Config.newBuilder().setId("c");
-          config.getSpecBuilder().getAnnotationsBuilder().setName("c1");
-          tx.create(ObjectKind.CONFIG, config.build());
-        });
+    bench.write(tx -> {
+      var secret = Secret.newBuilder().setId("s");
+      secret
+          .getSpecBuilder()
+          .setData(ByteString.copyFromUtf8("s3cret"))
+          .getAnnotationsBuilder()
+          .setName("s1");
+      tx.create(ObjectKind.SECRET, secret.build());
+      var config = Config.newBuilder().setId("c");
+      config.getSpecBuilder().getAnnotationsBuilder().setName("c1");
+      tx.create(ObjectKind.CONFIG, config.build());
+    });
   }
 
   @Test
@@ -115,16 +114,15 @@ class PayloadsTest {
   }
 
   private void add(String id, TaskState state) {
-    bench.write(
-        tx -> {
-          var task = Task.newBuilder().setId(id).setNodeId("n1").setDesiredState(TaskState.RUNNING);
-          task.getStatusBuilder().setState(state);
-          task.getSpecBuilder()
-              .getContainerBuilder()
-              .addSecrets(SecretReference.newBuilder().setSecretId("s").setSecretName("s1"))
-              .addConfigs(ConfigReference.newBuilder().setConfigId("c").setConfigName("c1"));
-          tx.create(ObjectKind.TASK, task.build());
-        });
+    bench.write(tx -> {
+      var task = Task.newBuilder().setId(id).setNodeId("n1").setDesiredState(TaskState.RUNNING);
+      task.getStatusBuilder().setState(state);
+      task.getSpecBuilder()
+          .getContainerBuilder()
+          .addSecrets(SecretReference.newBuilder().setSecretId("s").setSecretName("s1"))
+          .addConfigs(ConfigReference.newBuilder().setConfigId("c").setConfigName("c1"));
+      tx.create(ObjectKind.TASK, task.build());
+    });
   }
 
   private void remove(String id) {

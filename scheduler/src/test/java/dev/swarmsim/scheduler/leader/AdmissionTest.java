@@ -192,15 +192,14 @@ final class AdmissionTest {
   }
 
   private void manager(String id) {
-    host.write(
-        tx ->
-            tx.create(
-                ObjectKind.NODE,
-                Node.newBuilder()
-                    .setId(id)
-                    .setRole(Role.MANAGER)
-                    .setSpec(NodeSpec.newBuilder().setDesiredRole(Role.MANAGER))
-                    .build()));
+    host.write(tx ->
+        tx.create(
+            ObjectKind.NODE,
+            Node.newBuilder()
+                .setId(id)
+                .setRole(Role.MANAGER)
+                .setSpec(NodeSpec.newBuilder().setDesiredRole(Role.MANAGER))
+                .build()));
   }
 
   private static JoinRequest request(String token) {

@@ -71,11 +71,10 @@ final class LeaderTest {
   @Test
   void secondLeaderStoresTheDefaultPools() {
     var host = FakeHost.leading();
-    host.write(
-        tx ->
-            tx.update(
-                ObjectKind.CLUSTER,
-                tx.cluster().orElseThrow().toBuilder().clearDefaultAddressPool().build()));
+    host.write(tx ->
+        tx.update(
+            ObjectKind.CLUSTER,
+            tx.cluster().orElseThrow().toBuilder().clearDefaultAddressPool().build()));
     var successor =
         new Leader(
             new Incumbent(FakeHost.SELF, "other", Availability.ACTIVE),

@@ -20,12 +20,11 @@ final class RoleManagerTest {
   void threeManagers() {
     host.addMember("m2", true);
     host.addMember("m3", true);
-    host.write(
-        tx -> {
-          tx.create(ObjectKind.NODE, node("m2", Role.MANAGER));
-          tx.create(ObjectKind.NODE, node("m3", Role.MANAGER));
-          tx.create(ObjectKind.NODE, node("w1", Role.WORKER));
-        });
+    host.write(tx -> {
+      tx.create(ObjectKind.NODE, node("m2", Role.MANAGER));
+      tx.create(ObjectKind.NODE, node("m3", Role.MANAGER));
+      tx.create(ObjectKind.NODE, node("w1", Role.WORKER));
+    });
   }
 
   @Test
@@ -172,12 +171,11 @@ final class RoleManagerTest {
   }
 
   private void desire(String nodeId, Role role) {
-    host.write(
-        tx -> {
-          var node = tx.get(ObjectKind.NODE, nodeId).orElseThrow().toBuilder();
-          node.getSpecBuilder().setDesiredRole(role);
-          tx.update(ObjectKind.NODE, node.build());
-        });
+    host.write(tx -> {
+      var node = tx.get(ObjectKind.NODE, nodeId).orElseThrow().toBuilder();
+      node.getSpecBuilder().setDesiredRole(role);
+      tx.update(ObjectKind.NODE, node.build());
+    });
   }
 
   private Role role(String nodeId) {

@@ -35,10 +35,9 @@ final class CommitInvariants {
     event
         .about(ObjectKind.SERVICE)
         .flatMap(StoreEvent::after)
-        .filter(
-            service ->
-                service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST
-                    || service.getSpec().getRollback().getOrder() == UpdateConfig.Order.START_FIRST)
+        .filter(service ->
+            service.getSpec().getUpdate().getOrder() == UpdateConfig.Order.START_FIRST
+                || service.getSpec().getRollback().getOrder() == UpdateConfig.Order.START_FIRST)
         .ifPresent(service -> startFirst.add(service.getId()));
   }
 

@@ -66,14 +66,13 @@ class GlobalOrchestratorTest {
         web, spec -> spec.getTaskBuilder().getPlacementBuilder().addConstraints("node.id==c"));
     cluster.run(20);
 
-    cluster.write(
-        tx -> {
-          var service = tx.get(ObjectKind.SERVICE, web).orElseThrow().toBuilder();
-          service.getSpecBuilder().getTaskBuilder().clearPlacement();
-          service.setSpecVersion(service.getSpecVersion() + 1);
-          service.getUpdateStatusBuilder().setState(UpdateStatus.State.ROLLBACK_STARTED);
-          tx.update(ObjectKind.SERVICE, service.build());
-        });
+    cluster.write(tx -> {
+      var service = tx.get(ObjectKind.SERVICE, web).orElseThrow().toBuilder();
+      service.getSpecBuilder().getTaskBuilder().clearPlacement();
+      service.setSpecVersion(service.getSpecVersion() + 1);
+      service.getUpdateStatusBuilder().setState(UpdateStatus.State.ROLLBACK_STARTED);
+      tx.update(ObjectKind.SERVICE, service.build());
+    });
     cluster.run(60);
     assertEquals(2, cluster.running(web).size());
     assertEquals(

@@ -51,15 +51,13 @@ class JobsTest {
 
   @Test
   void tasksGetTheClustersLogDriverUnlessTheyNameOne() {
-    cluster.write(
-        tx ->
-            tx.update(
-                ObjectKind.CLUSTER,
-                tx.cluster().orElseThrow().toBuilder()
-                    .setSpec(
-                        ClusterSpec.newBuilder()
-                            .setLogDriver(Driver.newBuilder().setName("syslog")))
-                    .build()));
+    cluster.write(tx ->
+        tx.update(
+            ObjectKind.CLUSTER,
+            tx.cluster().orElseThrow().toBuilder()
+                .setSpec(
+                    ClusterSpec.newBuilder().setLogDriver(Driver.newBuilder().setName("syslog")))
+                .build()));
     ServiceSpec.Builder own = replicatedJob("own", 1, 1);
     own.getTaskBuilder().getLogDriverBuilder().setName("none");
 
@@ -106,12 +104,11 @@ class JobsTest {
   void excessCompletionsCreateNoTask() {
     cluster.withoutAgents();
     String job = cluster.create(replicatedJob("job", 2, 2));
-    cluster.write(
-        tx -> {
-          ServiceSpec.Builder fewer = cluster.service(job).getSpec().toBuilder();
-          fewer.getReplicatedJobBuilder().setTotalCompletions(1);
-          tx.update(ObjectKind.SERVICE, cluster.service(job).toBuilder().setSpec(fewer).build());
-        });
+    cluster.write(tx -> {
+      ServiceSpec.Builder fewer = cluster.service(job).getSpec().toBuilder();
+      fewer.getReplicatedJobBuilder().setTotalCompletions(1);
+      tx.update(ObjectKind.SERVICE, cluster.service(job).toBuilder().setSpec(fewer).build());
+    });
 
     cluster.complete(cluster.tasks(job).get(0));
     cluster.complete(cluster.tasks(job).get(1));

@@ -95,12 +95,8 @@ class OutdatedTest {
     assertFalse(
         isOutdatedBy(spec -> spec.getTaskBuilder().getPlacementBuilder().setMaxReplicas(1)));
     assertFalse(
-        isOutdatedBy(
-            spec ->
-                spec.getTaskBuilder()
-                    .getPlacementBuilder()
-                    .addPlatformsBuilder()
-                    .setOs("windows")));
+        isOutdatedBy(spec ->
+            spec.getTaskBuilder().getPlacementBuilder().addPlatformsBuilder().setOs("windows")));
   }
 
   @Test

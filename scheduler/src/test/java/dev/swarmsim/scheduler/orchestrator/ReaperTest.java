@@ -181,14 +181,12 @@ class ReaperTest {
     cluster.addNode("a");
     String web = cluster.create(replicated("web", 0));
     cluster.lead();
-    cluster.write(
-        tx -> {
-          for (int i = 0; i < 1001; i++) {
-            Task task =
-                maker.make(cluster.service(web), Optional.empty(), i, "", TaskState.RUNNING, 0);
-            tx.create(ObjectKind.TASK, task);
-          }
-        });
+    cluster.write(tx -> {
+      for (int i = 0; i < 1001; i++) {
+        Task task = maker.make(cluster.service(web), Optional.empty(), i, "", TaskState.RUNNING, 0);
+        tx.create(ObjectKind.TASK, task);
+      }
+    });
 
     cluster.removeService(web);
 

@@ -183,12 +183,11 @@ class RestartTest {
     cluster.run(1);
     cluster.fail(cluster.running(web).get(0));
     Task next = replacement(web);
-    cluster.write(
-        tx -> {
-          Task.Builder ahead = cluster.task(next.getId()).toBuilder();
-          ahead.getStatusBuilder().setAppliedAt(cluster.nowNanos() + seconds(3600));
-          tx.update(ObjectKind.TASK, ahead.build());
-        });
+    cluster.write(tx -> {
+      Task.Builder ahead = cluster.task(next.getId()).toBuilder();
+      ahead.getStatusBuilder().setAppliedAt(cluster.nowNanos() + seconds(3600));
+      tx.update(ObjectKind.TASK, ahead.build());
+    });
 
     cluster.lead().run(5.1);
 

@@ -88,9 +88,8 @@ final class ServiceDiagnosis {
 
   private static boolean upToDate(TestCluster cluster, Service service, List<Task> running) {
     return running.stream()
-        .noneMatch(
-            task ->
-                Outdated.isOutdated(
-                    service, task, cluster.view().get(ObjectKind.NODE, task.getNodeId())));
+        .noneMatch(task ->
+            Outdated.isOutdated(
+                service, task, cluster.view().get(ObjectKind.NODE, task.getNodeId())));
   }
 }

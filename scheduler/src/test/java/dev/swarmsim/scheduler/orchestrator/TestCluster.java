@@ -55,11 +55,10 @@ final class TestCluster implements Transactor {
 
   /** A cluster with its cluster object and first networks, and no loop running. */
   TestCluster() {
-    write(
-        tx -> {
-          tx.create(ObjectKind.CLUSTER, Cluster.newBuilder().setId("cluster").build());
-          Networks.first(random).forEach(network -> tx.create(ObjectKind.NETWORK, network));
-        });
+    write(tx -> {
+      tx.create(ObjectKind.CLUSTER, Cluster.newBuilder().setId("cluster").build());
+      Networks.first(random).forEach(network -> tx.create(ObjectKind.NETWORK, network));
+    });
   }
 
   /** A cluster with all loops running. */
@@ -235,12 +234,11 @@ final class TestCluster implements Transactor {
   }
 
   void changeNode(String id, Consumer<Node.Builder> change) {
-    write(
-        tx -> {
-          Node.Builder node = tx.get(ObjectKind.NODE, id).orElseThrow().toBuilder();
-          change.accept(node);
-          tx.update(ObjectKind.NODE, node.build());
-        });
+    write(tx -> {
+      Node.Builder node = tx.get(ObjectKind.NODE, id).orElseThrow().toBuilder();
+      change.accept(node);
+      tx.update(ObjectKind.NODE, node.build());
+    });
   }
 
   /** The node falls silent and is declared down. */
@@ -261,15 +259,14 @@ final class TestCluster implements Transactor {
 
   /** Removes a node; its unfinished tasks become orphaned first, as by docker node rm. */
   void removeNode(String id) {
-    write(
-        tx -> {
-          for (Task task : tx.tasksOfNode(id)) {
-            if (!Tasks.hasEnded(task)) {
-              tx.update(ObjectKind.TASK, inState(task, TaskState.ORPHANED, ""));
-            }
-          }
-          tx.delete(ObjectKind.NODE, id);
-        });
+    write(tx -> {
+      for (Task task : tx.tasksOfNode(id)) {
+        if (!Tasks.hasEnded(task)) {
+          tx.update(ObjectKind.TASK, inState(task, TaskState.ORPHANED, ""));
+        }
+      }
+      tx.delete(ObjectKind.NODE, id);
+    });
   }
 
   // ---- Services
@@ -316,26 +313,25 @@ final class TestCluster implements Transactor {
 
   /** Updates a service as a user does: the old spec is kept, the update status cleared. */
   void update(String serviceId, Consumer<ServiceSpec.Builder> change) {
-    write(
-        tx -> {
-          Service service = tx.get(ObjectKind.SERVICE, serviceId).orElseThrow();
-          ServiceSpec.Builder spec = service.getSpec().toBuilder();
-          change.accept(spec);
-          Service.Builder updated =
-              service.toBuilder()
-                  .setPreviousSpec(service.getSpec())
-                  .setPreviousSpecVersion(service.getSpecVersion())
-                  .setSpec(spec)
-                  .setSpecVersion(index + 1)
-                  .clearUpdateStatus();
-          if (service.hasJobStatus()) {
-            updated
-                .getJobStatusBuilder()
-                .setIteration(service.getJobStatus().getIteration() + 1)
-                .setLastExecution(nowNanos);
-          }
-          tx.update(ObjectKind.SERVICE, updated.build());
-        });
+    write(tx -> {
+      Service service = tx.get(ObjectKind.SERVICE, serviceId).orElseThrow();
+      ServiceSpec.Builder spec = service.getSpec().toBuilder();
+      change.accept(spec);
+      Service.Builder updated =
+          service.toBuilder()
+              .setPreviousSpec(service.getSpec())
+              .setPreviousSpecVersion(service.getSpecVersion())
+              .setSpec(spec)
+              .setSpecVersion(index + 1)
+              .clearUpdateStatus();
+      if (service.hasJobStatus()) {
+        updated
+            .getJobStatusBuilder()
+            .setIteration(service.getJobStatus().getIteration() + 1)
+            .setLastExecution(nowNanos);
+      }
+      tx.update(ObjectKind.SERVICE, updated.build());
+    });
   }
 
   void scale(String serviceId, int replicas) {
@@ -351,13 +347,12 @@ final class TestCluster implements Transactor {
   }
 
   void history(long limit) {
-    write(
-        tx ->
-            tx.update(
-                ObjectKind.CLUSTER,
-                tx.cluster().orElseThrow().toBuilder()
-                    .setSpec(ClusterSpec.newBuilder().setTaskHistoryRetentionLimit(limit))
-                    .build()));
+    write(tx ->
+        tx.update(
+            ObjectKind.CLUSTER,
+            tx.cluster().orElseThrow().toBuilder()
+                .setSpec(ClusterSpec.newBuilder().setTaskHistoryRetentionLimit(limit))
+                .build()));
   }
 
   Service service(String id) {

@@ -218,11 +218,10 @@ class UpdateTest {
     cluster.run(0.1);
     Task tried = firstUpdated(web);
     List<String> messages = new ArrayList<>();
-    cluster.listen(
-        event ->
-            event
-                .about(ObjectKind.SERVICE)
-                .ifPresent(change -> messages.add(change.object().getUpdateStatus().getMessage())));
+    cluster.listen(event ->
+        event
+            .about(ObjectKind.SERVICE)
+            .ifPresent(change -> messages.add(change.object().getUpdateStatus().getMessage())));
     cluster.fail(tried);
     cluster.run(60);
 

@@ -165,12 +165,11 @@ final class PlacementExplainerTest {
     assertEquals("fewer recent failures (0 vs. 5) than node a", why.whyWinner());
     swarm
         .host()
-        .write(
-            tx -> {
-              Service.Builder service = Service.newBuilder().setId("web");
-              service.getSpecBuilder().getGlobalBuilder();
-              tx.create(ObjectKind.SERVICE, service.build());
-            });
+        .write(tx -> {
+          Service.Builder service = Service.newBuilder().setId("web");
+          service.getSpecBuilder().getGlobalBuilder();
+          tx.create(ObjectKind.SERVICE, service.build());
+        });
     assertEquals(0, explain("web.6").nodes().get(0).failures());
   }
 

@@ -57,11 +57,10 @@ final class SchedulerLoopTest {
     swarm.addTask("web", 1);
     swarm
         .host()
-        .write(
-            tx -> {
-              tx.create(ObjectKind.NODE, TestSwarm.node("a", node -> {}));
-              tx.delete(ObjectKind.NODE, "a");
-            });
+        .write(tx -> {
+          tx.create(ObjectKind.NODE, TestSwarm.node("a", node -> {}));
+          tx.delete(ObjectKind.NODE, "a");
+        });
     swarm.settle();
 
     assertEquals("no suitable node", swarm.errOf("web.1"));
@@ -223,11 +222,10 @@ final class SchedulerLoopTest {
     swarm.addNode("b");
     swarm
         .host()
-        .write(
-            tx -> {
-              tx.create(ObjectKind.TASK, TestSwarm.task("web", 1, task -> {}));
-              tx.create(ObjectKind.TASK, TestSwarm.task("web", 2, task -> task.setNodeId("a")));
-            });
+        .write(tx -> {
+          tx.create(ObjectKind.TASK, TestSwarm.task("web", 1, task -> {}));
+          tx.create(ObjectKind.TASK, TestSwarm.task("web", 2, task -> task.setNodeId("a")));
+        });
     swarm.settle();
 
     assertEquals("b", swarm.nodeOf("web.1"));
@@ -262,11 +260,9 @@ final class SchedulerLoopTest {
 
     swarm
         .host()
-        .write(
-            tx ->
-                tx.create(
-                    ObjectKind.SERVICE,
-                    Service.newBuilder().setId("web").setSpecVersion(2).build()));
+        .write(tx ->
+            tx.create(
+                ObjectKind.SERVICE, Service.newBuilder().setId("web").setSpecVersion(2).build()));
     swarm.addTask("other", 1);
     swarm.settle();
 
@@ -324,12 +320,11 @@ final class SchedulerLoopTest {
 
     // The second transaction is on its way; the third will find the node down and another there.
     var down = TestSwarm.node("a", node -> node.getStatusBuilder().setState(NodeStatus.State.DOWN));
-    host.write(
-        tx -> {
-          Node.Builder stored = tx.get(ObjectKind.NODE, "a").orElseThrow().toBuilder();
-          tx.update(ObjectKind.NODE, stored.setStatus(down.getStatus()).build());
-          tx.create(ObjectKind.NODE, TestSwarm.node("b", node -> {}));
-        });
+    host.write(tx -> {
+      Node.Builder stored = tx.get(ObjectKind.NODE, "a").orElseThrow().toBuilder();
+      tx.update(ObjectKind.NODE, stored.setStatus(down.getStatus()).build());
+      tx.create(ObjectKind.NODE, TestSwarm.node("b", node -> {}));
+    });
     swarm.settle();
 
     assertEquals("{a=400, b=100}", swarm.perNode("web"));

@@ -80,12 +80,11 @@ final class TestSwarm {
   }
 
   void changeNode(String id, Consumer<Node.Builder> change) {
-    host.write(
-        tx -> {
-          Node.Builder node = tx.get(ObjectKind.NODE, id).orElseThrow().toBuilder();
-          change.accept(node);
-          tx.update(ObjectKind.NODE, node.build());
-        });
+    host.write(tx -> {
+      Node.Builder node = tx.get(ObjectKind.NODE, id).orElseThrow().toBuilder();
+      change.accept(node);
+      tx.update(ObjectKind.NODE, node.build());
+    });
   }
 
   void deleteNode(String id) {
@@ -114,12 +113,11 @@ final class TestSwarm {
 
   /** Tasks in slots from 1 on, in one transaction. */
   void addTasks(String service, int count, Consumer<Task.Builder> change) {
-    host.write(
-        tx -> {
-          for (int slot = 1; slot <= count; slot++) {
-            tx.create(ObjectKind.TASK, task(service, slot, change));
-          }
-        });
+    host.write(tx -> {
+      for (int slot = 1; slot <= count; slot++) {
+        tx.create(ObjectKind.TASK, task(service, slot, change));
+      }
+    });
   }
 
   void addRunning(String service, long slot, String nodeId) {
@@ -133,12 +131,11 @@ final class TestSwarm {
   }
 
   void changeTask(String id, Consumer<Task.Builder> change) {
-    host.write(
-        tx -> {
-          Task.Builder task = tx.get(ObjectKind.TASK, id).orElseThrow().toBuilder();
-          change.accept(task);
-          tx.update(ObjectKind.TASK, task.build());
-        });
+    host.write(tx -> {
+      Task.Builder task = tx.get(ObjectKind.TASK, id).orElseThrow().toBuilder();
+      change.accept(task);
+      tx.update(ObjectKind.TASK, task.build());
+    });
   }
 
   void end(String id, TaskState state) {

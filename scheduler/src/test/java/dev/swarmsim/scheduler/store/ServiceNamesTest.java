@@ -43,29 +43,26 @@ final class ServiceNamesTest {
   void nameIsFreeAgainOnceItsServiceIsDeletedEvenInTheSameTransaction() {
     commit(tx -> tx.create(ObjectKind.SERVICE, service("s1", "web")));
 
-    commit(
-        tx -> {
-          tx.delete(ObjectKind.SERVICE, "s1");
-          assertEquals(Optional.empty(), tx.named(ObjectKind.SERVICE, "web"));
-          tx.create(ObjectKind.SERVICE, service("s2", "web"));
-        });
+    commit(tx -> {
+      tx.delete(ObjectKind.SERVICE, "s1");
+      assertEquals(Optional.empty(), tx.named(ObjectKind.SERVICE, "web"));
+      tx.create(ObjectKind.SERVICE, service("s2", "web"));
+    });
 
     assertEquals("s2", store.named(ObjectKind.SERVICE, "web").orElseThrow().getId());
   }
 
   @Test
   void nameMayPassFromOneServiceToAnotherInOneTransaction() {
-    commit(
-        tx -> {
-          tx.create(ObjectKind.SERVICE, service("s1", "old"));
-          tx.create(ObjectKind.SERVICE, service("s2", "web"));
-        });
+    commit(tx -> {
+      tx.create(ObjectKind.SERVICE, service("s1", "old"));
+      tx.create(ObjectKind.SERVICE, service("s2", "web"));
+    });
 
-    commit(
-        tx -> {
-          tx.update(ObjectKind.SERVICE, named(tx, "s2", "new"));
-          tx.update(ObjectKind.SERVICE, named(tx, "s1", "web"));
-        });
+    commit(tx -> {
+      tx.update(ObjectKind.SERVICE, named(tx, "s2", "new"));
+      tx.update(ObjectKind.SERVICE, named(tx, "s1", "web"));
+    });
 
     assertEquals("s1", store.named(ObjectKind.SERVICE, "web").orElseThrow().getId());
     assertEquals("s2", store.named(ObjectKind.SERVICE, "new").orElseThrow().getId());
@@ -74,11 +71,10 @@ final class ServiceNamesTest {
 
   @Test
   void twoNodesMayShareAName() {
-    commit(
-        tx -> {
-          tx.create(ObjectKind.NODE, node("n1"));
-          tx.create(ObjectKind.NODE, node("n2"));
-        });
+    commit(tx -> {
+      tx.create(ObjectKind.NODE, node("n1"));
+      tx.create(ObjectKind.NODE, node("n2"));
+    });
 
     assertEquals(2, store.all(ObjectKind.NODE).size());
   }

@@ -37,12 +37,11 @@ final class StoreTest {
 
   @Test
   void listsAreInTheOrderOfIdsWhateverTheOrderOfCreation() {
-    commit(
-        tx -> {
-          tx.create(ObjectKind.TASK, task("t3", "s1", "n1"));
-          tx.create(ObjectKind.TASK, task("t1", "s1", "n2"));
-          tx.create(ObjectKind.TASK, task("t2", "s2", "n1"));
-        });
+    commit(tx -> {
+      tx.create(ObjectKind.TASK, task("t3", "s1", "n1"));
+      tx.create(ObjectKind.TASK, task("t1", "s1", "n2"));
+      tx.create(ObjectKind.TASK, task("t2", "s2", "n1"));
+    });
 
     assertEquals(List.of("t1", "t2", "t3"), ids(store.all(ObjectKind.TASK)));
     assertEquals(List.of("t1", "t3"), ids(store.tasksOfService("s1")));
@@ -51,43 +50,39 @@ final class StoreTest {
 
   @Test
   void transactionReadsItsOwnWritesInOrder() {
-    commit(
-        tx -> {
-          tx.create(ObjectKind.TASK, task("t2", "s1", "n1"));
-          tx.create(ObjectKind.TASK, task("t4", "s1", "n1"));
-        });
+    commit(tx -> {
+      tx.create(ObjectKind.TASK, task("t2", "s1", "n1"));
+      tx.create(ObjectKind.TASK, task("t4", "s1", "n1"));
+    });
 
-    commit(
-        tx -> {
-          tx.create(ObjectKind.TASK, task("t1", "s1", "n1"));
-          tx.create(ObjectKind.TASK, task("t3", "s1", "n2"));
-          tx.delete(ObjectKind.TASK, "t4");
-          assertEquals(List.of("t1", "t2", "t3"), ids(tx.tasksOfService("s1")));
-          assertEquals(List.of("t1", "t2"), ids(tx.tasksOfNode("n1")));
-          assertEquals(List.of("t1", "t2", "t3"), ids(tx.all(ObjectKind.TASK)));
-          assertEquals(Optional.empty(), tx.get(ObjectKind.TASK, "t4"));
-        });
+    commit(tx -> {
+      tx.create(ObjectKind.TASK, task("t1", "s1", "n1"));
+      tx.create(ObjectKind.TASK, task("t3", "s1", "n2"));
+      tx.delete(ObjectKind.TASK, "t4");
+      assertEquals(List.of("t1", "t2", "t3"), ids(tx.tasksOfService("s1")));
+      assertEquals(List.of("t1", "t2"), ids(tx.tasksOfNode("n1")));
+      assertEquals(List.of("t1", "t2", "t3"), ids(tx.all(ObjectKind.TASK)));
+      assertEquals(Optional.empty(), tx.get(ObjectKind.TASK, "t4"));
+    });
   }
 
   @Test
   void sumOfReplicasFollowsEveryChangeAndSnapshot() {
-    commit(
-        tx -> {
-          tx.create(ObjectKind.SERVICE, withReplicas(Service.newBuilder().setId("a"), 3));
-          tx.create(ObjectKind.SERVICE, withReplicas(Service.newBuilder().setId("b"), 40));
-        });
+    commit(tx -> {
+      tx.create(ObjectKind.SERVICE, withReplicas(Service.newBuilder().setId("a"), 3));
+      tx.create(ObjectKind.SERVICE, withReplicas(Service.newBuilder().setId("b"), 40));
+    });
     assertEquals(43, store.replicas());
 
-    commit(
-        tx -> {
-          tx.update(
-              ObjectKind.SERVICE,
-              withReplicas(tx.get(ObjectKind.SERVICE, "a").orElseThrow().toBuilder(), 5));
-          tx.delete(ObjectKind.SERVICE, "b");
-          tx.create(ObjectKind.SERVICE, withReplicas(Service.newBuilder().setId("c"), 600));
-          assertEquals(605, tx.replicas());
-          assertEquals(43, store.replicas());
-        });
+    commit(tx -> {
+      tx.update(
+          ObjectKind.SERVICE,
+          withReplicas(tx.get(ObjectKind.SERVICE, "a").orElseThrow().toBuilder(), 5));
+      tx.delete(ObjectKind.SERVICE, "b");
+      tx.create(ObjectKind.SERVICE, withReplicas(Service.newBuilder().setId("c"), 600));
+      assertEquals(605, tx.replicas());
+      assertEquals(43, store.replicas());
+    });
 
     assertEquals(605, store.replicas());
     assertEquals(605, Store.restore(store.save()).replicas());
@@ -104,12 +99,11 @@ final class StoreTest {
     commit(tx -> tx.create(ObjectKind.TASK, task("t1", "s1", "")));
     assertEquals(List.of(), store.tasksOfNode(""));
 
-    commit(
-        tx -> {
-          var task = tx.get(ObjectKind.TASK, "t1").orElseThrow();
-          tx.update(ObjectKind.TASK, task.toBuilder().setNodeId("n1").build());
-          assertEquals(List.of("t1"), ids(tx.tasksOfNode("n1")));
-        });
+    commit(tx -> {
+      var task = tx.get(ObjectKind.TASK, "t1").orElseThrow();
+      tx.update(ObjectKind.TASK, task.toBuilder().setNodeId("n1").build());
+      assertEquals(List.of("t1"), ids(tx.tasksOfNode("n1")));
+    });
 
     assertEquals(List.of("t1"), ids(store.tasksOfNode("n1")));
   }
@@ -145,11 +139,10 @@ final class StoreTest {
     assertThrows(
         StoreException.class,
         () ->
-            commit(
-                tx -> {
-                  tx.create(ObjectKind.NODE, node("n1"));
-                  tx.delete(ObjectKind.TASK, "none");
-                }));
+            commit(tx -> {
+              tx.create(ObjectKind.NODE, node("n1"));
+              tx.delete(ObjectKind.TASK, "none");
+            }));
 
     assertEquals(before, store.save());
   }
@@ -189,11 +182,10 @@ final class StoreTest {
     commit(tx -> tx.create(ObjectKind.NODE, node("n1")));
     long began = commitIndex;
 
-    commit(
-        tx -> {
-          tx.update(ObjectKind.NODE, tx.get(ObjectKind.NODE, "n1").orElseThrow());
-          tx.create(ObjectKind.TASK, task("t1", "s1", "n1"));
-        });
+    commit(tx -> {
+      tx.update(ObjectKind.NODE, tx.get(ObjectKind.NODE, "n1").orElseThrow());
+      tx.create(ObjectKind.TASK, task("t1", "s1", "n1"));
+    });
 
     assertEquals(began, store.get(ObjectKind.NODE, "n1").orElseThrow().getMeta().getVersion());
     assertEquals(began, store.get(ObjectKind.TASK, "t1").orElseThrow().getMeta().getVersion());
@@ -275,13 +267,12 @@ final class StoreTest {
 
   @Test
   void restoredSnapshotIsTheStoreWithItsIndexes() {
-    commit(
-        tx -> {
-          tx.create(ObjectKind.NODE, node("n1"));
-          tx.create(ObjectKind.SERVICE, service("s1", "web"));
-          tx.create(ObjectKind.TASK, task("t1", "s1", "n1"));
-          tx.create(ObjectKind.CLUSTER, Cluster.newBuilder().setId("c1").build());
-        });
+    commit(tx -> {
+      tx.create(ObjectKind.NODE, node("n1"));
+      tx.create(ObjectKind.SERVICE, service("s1", "web"));
+      tx.create(ObjectKind.TASK, task("t1", "s1", "n1"));
+      tx.create(ObjectKind.CLUSTER, Cluster.newBuilder().setId("c1").build());
+    });
 
     var restored = Store.restore(store.save());
 

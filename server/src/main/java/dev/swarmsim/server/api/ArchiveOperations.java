@@ -60,16 +60,15 @@ final class ArchiveOperations {
 
   private static CompletableFuture<HttpResponse> read(EngineCall call) {
     String path = path(call);
-    return call.ask(
-        daemon -> {
-          ContainerArchives container = daemon.archivesOf(call.argument());
-          HttpResponse response =
-              call.request().method().equals("HEAD")
-                  ? Responses.done()
-                  : archive(Tar.write(container.read(path)));
-          return response.with(
-              Map.of("X-Docker-Container-Path-Stat", header(path, container.stat(path))));
-        });
+    return call.ask(daemon -> {
+      ContainerArchives container = daemon.archivesOf(call.argument());
+      HttpResponse response =
+          call.request().method().equals("HEAD")
+              ? Responses.done()
+              : archive(Tar.write(container.read(path)));
+      return response.with(
+          Map.of("X-Docker-Container-Path-Stat", header(path, container.stat(path))));
+    });
   }
 
   private static String header(String path, ContainerArchives.PathStat stat) {
@@ -93,26 +92,24 @@ final class ArchiveOperations {
   private static CompletableFuture<HttpResponse> write(EngineCall call) {
     String path = path(call);
     SortedMap<String, String> files = ArchiveUploads.files(call.request());
-    return call.ask(
-        daemon -> {
-          daemon.archivesOf(call.argument()).write(path, files);
-          return Responses.done();
-        });
+    return call.ask(daemon -> {
+      daemon.archivesOf(call.argument()).write(path, files);
+      return Responses.done();
+    });
   }
 
   private static CompletableFuture<HttpResponse> commit(EngineCall call) {
     ImageConfig overrides =
         ImageDocuments.readConfig(call.request().body().isBlank() ? Map.of() : call.body())
             .withAuthor(call.parameter("author"));
-    return call.ask(
-            daemon ->
-                daemon
-                    .archivesOf(call.parameter("container"))
-                    .commit(
-                        call.withTag(call.parameter("repo")),
-                        overrides,
-                        call.parameters("changes"),
-                        call.parameter("comment")))
+    return call.ask(daemon ->
+            daemon
+                .archivesOf(call.parameter("container"))
+                .commit(
+                    call.withTag(call.parameter("repo")),
+                    overrides,
+                    call.parameters("changes"),
+                    call.parameter("comment")))
         .thenApply(id -> HttpResponse.json(201, Json.compact(Map.of("Id", id))));
   }
 
@@ -122,14 +119,13 @@ final class ArchiveOperations {
 
   private static CompletableFuture<HttpResponse> load(EngineCall call) {
     SortedMap<String, String> files = ArchiveUploads.files(call.request());
-    return call.ask(
-        daemon ->
-            ProgressStream.of(
-                call,
-                stream -> {
-                  daemon.imageArchives().load(files, stream);
-                  return CompletableFuture.completedFuture(null);
-                }));
+    return call.ask(daemon ->
+        ProgressStream.of(
+            call,
+            stream -> {
+              daemon.imageArchives().load(files, stream);
+              return CompletableFuture.completedFuture(null);
+            }));
   }
 
   /** Handles {@code POST /images/create} with {@code fromSrc}. */
@@ -139,15 +135,14 @@ final class ArchiveOperations {
           "download an archive", "send it as the body, with fromSrc=-");
     }
     SortedMap<String, String> files = ArchiveUploads.files(call.request());
-    return call.ask(
-            daemon ->
-                daemon
-                    .imageArchives()
-                    .importFiles(
-                        files,
-                        call.withTag(call.parameter("repo")),
-                        call.parameters("changes"),
-                        call.parameter("message")))
+    return call.ask(daemon ->
+            daemon
+                .imageArchives()
+                .importFiles(
+                    files,
+                    call.withTag(call.parameter("repo")),
+                    call.parameters("changes"),
+                    call.parameter("message")))
         .thenApply(id -> Responses.ok(Map.of("status", id)));
   }
 }

@@ -45,26 +45,25 @@ record AttachRequest(EngineCall call, boolean webSocket, String keys) {
 
   CompletableFuture<HttpResponse> respond() {
     return call.node()
-        .ask(
-            engine -> {
-              Container container = engine.lifecycle().find(call.argument());
-              requireAttachable(container);
-              ContainerSpec spec = container.task().getSpec().getContainer();
-              boolean raw = spec.getTty() || webSocket;
-              Consumer<HttpResponse.BodyWriter> source;
-              if (has("stdin") && call.request().flag("stream") && spec.getOpenStdin()) {
-                source =
-                    outlet ->
-                        Responses.ignore(
-                            call.node().ask(now -> listen(now, container, reader(outlet, raw))));
-              } else {
-                engine.lifecycle().reportAttach(container.id());
-                source =
-                    LogStream.attached(
-                        call, container, engine.logs(container.id()).size(), raw, this::has);
-              }
-              return webSocket ? accepted(source) : LogStream.hijacked(call, raw, source);
-            });
+        .ask(engine -> {
+          Container container = engine.lifecycle().find(call.argument());
+          requireAttachable(container);
+          ContainerSpec spec = container.task().getSpec().getContainer();
+          boolean raw = spec.getTty() || webSocket;
+          Consumer<HttpResponse.BodyWriter> source;
+          if (has("stdin") && call.request().flag("stream") && spec.getOpenStdin()) {
+            source =
+                outlet ->
+                    Responses.ignore(
+                        call.node().ask(now -> listen(now, container, reader(outlet, raw))));
+          } else {
+            engine.lifecycle().reportAttach(container.id());
+            source =
+                LogStream.attached(
+                    call, container, engine.logs(container.id()).size(), raw, this::has);
+          }
+          return webSocket ? accepted(source) : LogStream.hijacked(call, raw, source);
+        });
   }
 
   private StreamReader reader(HttpResponse.BodyWriter outlet, boolean raw) {

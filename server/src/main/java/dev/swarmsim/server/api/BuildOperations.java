@@ -50,14 +50,13 @@ final class BuildOperations {
                 server -> logins.getOrDefault(server.authority(), RegistryLogin.NONE))
             .forPlatform(call.parameter("platform"));
     return call.ask(daemon -> daemon.images().build(request))
-        .thenApply(
-            build ->
-                ProgressStream.of(
-                    call,
-                    stream -> {
-                      stream.writer().onClose(build::cancel);
-                      return http.flag("q") ? quietly(build, stream) : build.run(stream);
-                    }));
+        .thenApply(build ->
+            ProgressStream.of(
+                call,
+                stream -> {
+                  stream.writer().onClose(build::cancel);
+                  return http.flag("q") ? quietly(build, stream) : build.run(stream);
+                }));
   }
 
   /** Writes only the id, or after an error everything. */
@@ -65,14 +64,13 @@ final class BuildOperations {
     var held = new ArrayList<ImageProgress>();
     return build
         .run(held::add)
-        .whenComplete(
-            (id, failure) -> {
-              if (failure == null) {
-                stream.accept(new ImageProgress.Text(id + "\n"));
-              } else {
-                held.forEach(stream);
-              }
-            });
+        .whenComplete((id, failure) -> {
+          if (failure == null) {
+            stream.accept(new ImageProgress.Text(id + "\n"));
+          } else {
+            held.forEach(stream);
+          }
+        });
   }
 
   /** Parses a parameter that is a JSON object. A null value means unset. */
@@ -80,12 +78,11 @@ final class BuildOperations {
     var values = new TreeMap<String, String>();
     if (!call.parameter(name).isEmpty()
         && Json.parse(call.parameter(name)) instanceof Map<?, ?> object) {
-      object.forEach(
-          (key, value) -> {
-            if (value != null) {
-              values.put(key.toString(), value.toString());
-            }
-          });
+      object.forEach((key, value) -> {
+        if (value != null) {
+          values.put(key.toString(), value.toString());
+        }
+      });
     }
     return values;
   }

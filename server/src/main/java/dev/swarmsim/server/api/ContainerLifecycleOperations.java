@@ -35,11 +35,10 @@ final class ContainerLifecycleOperations {
         .add(
             "POST",
             "/containers/{}/kill",
-            done(
-                (call, engine) ->
-                    engine
-                        .lifecycle()
-                        .kill(call.argument(), call.request().parameter("signal").orElse(""))))
+            done((call, engine) ->
+                engine
+                    .lifecycle()
+                    .kill(call.argument(), call.request().parameter("signal").orElse(""))))
         .add(
             "POST",
             "/containers/{}/pause",
@@ -54,16 +53,15 @@ final class ContainerLifecycleOperations {
         .add(
             "DELETE",
             "/containers/{}",
-            done(
-                (call, engine) ->
-                    call.request().flag("link")
-                        ? engine.lifecycle().unlink(call.argument())
-                        : engine
-                            .lifecycle()
-                            .remove(
-                                call.argument(),
-                                call.request().flag("force"),
-                                call.request().flag("v"))));
+            done((call, engine) ->
+                call.request().flag("link")
+                    ? engine.lifecycle().unlink(call.argument())
+                    : engine
+                        .lifecycle()
+                        .remove(
+                            call.argument(),
+                            call.request().flag("force"),
+                            call.request().flag("v"))));
   }
 
   /** Wraps an operation that responds with 204 on completion. */
@@ -77,16 +75,14 @@ final class ContainerLifecycleOperations {
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
     String name = call.request().parameter("name").orElse("");
     Object body = ContainerCreateJson.ofVersion(call.body(), call.version()::atLeast);
-    return call.await(
-            daemon ->
-                daemon
-                    .containers()
-                    .create(name, body)
-                    .thenApply(
-                        id ->
-                            new JsonObject()
-                                .put("Id", id)
-                                .put("Warnings", daemon.containers().warnings(id))))
+    return call.await(daemon ->
+            daemon
+                .containers()
+                .create(name, body)
+                .thenApply(id ->
+                    new JsonObject()
+                        .put("Id", id)
+                        .put("Warnings", daemon.containers().warnings(id))))
         .thenApply(created -> HttpResponse.json(201, Json.escaped(created.build())));
   }
 
@@ -136,20 +132,18 @@ final class ContainerLifecycleOperations {
   }
 
   private static CompletableFuture<HttpResponse> prune(EngineCall call) {
-    return call.await(
-        daemon -> {
-          LongSupplier reclaimed = daemon.diskUsage().trackReclaimed();
-          return daemon
-              .containers()
-              .prune(call.filters())
-              .thenApply(
-                  ids ->
-                      Responses.ok(
-                          new JsonObject()
-                              .put("ContainersDeleted", ids.isEmpty() ? null : ids)
-                              .put("SpaceReclaimed", reclaimed.getAsLong())
-                              .build()));
-        });
+    return call.await(daemon -> {
+      LongSupplier reclaimed = daemon.diskUsage().trackReclaimed();
+      return daemon
+          .containers()
+          .prune(call.filters())
+          .thenApply(ids ->
+              Responses.ok(
+                  new JsonObject()
+                      .put("ContainersDeleted", ids.isEmpty() ? null : ids)
+                      .put("SpaceReclaimed", reclaimed.getAsLong())
+                      .build()));
+    });
   }
 
   /**
@@ -168,10 +162,8 @@ final class ContainerLifecycleOperations {
                       .formatted(call.request().parameter("condition").get()));
         };
     return call.node()
-        .ask(
-            engine ->
-                waiting(
-                    engine.lifecycle().end(engine.lifecycle().find(call.argument()).id(), until)));
+        .ask(engine ->
+            waiting(engine.lifecycle().end(engine.lifecycle().find(call.argument()).id(), until)));
   }
 
   private static HttpResponse waiting(CompletableFuture<Integer> end) {
@@ -180,16 +172,15 @@ final class ContainerLifecycleOperations {
         "application/json",
         outlet ->
             Responses.ignore(
-                end.whenComplete(
-                    (code, lost) -> {
-                      var json =
-                          new JsonObject()
-                              .put("Error", lost == null ? null : Map.of("Message", words(lost)))
-                              .put("StatusCode", lost == null ? code : -1);
-                      outlet.write(
-                          (Json.escaped(json.build()) + "\n").getBytes(StandardCharsets.UTF_8));
-                      outlet.end();
-                    })));
+                end.whenComplete((code, lost) -> {
+                  var json =
+                      new JsonObject()
+                          .put("Error", lost == null ? null : Map.of("Message", words(lost)))
+                          .put("StatusCode", lost == null ? code : -1);
+                  outlet.write(
+                      (Json.escaped(json.build()) + "\n").getBytes(StandardCharsets.UTF_8));
+                  outlet.end();
+                })));
   }
 
   private static String words(Throwable lost) {

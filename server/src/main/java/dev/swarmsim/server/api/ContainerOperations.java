@@ -27,24 +27,23 @@ final class ContainerOperations {
     boolean all = call.request().flag("all");
     return call.node()
         .world()
-        .enter(
-            stage -> {
-              Dockerd daemon = call.node().daemon(stage);
-              Map<String, List<String>> linkNames = daemon.containers().linkNames();
-              var listed = new ArrayList<Object>();
-              for (Container container : daemon.containers().list(filter, all, limit(call))) {
-                Map<String, Object> json =
-                    call.request().flag("size")
-                        ? listedWithSize(container, daemon, stage.nowNanos())
-                        : ContainerJson.listed(
-                            container, daemon.containers().image(container), stage.nowNanos());
-                var names = new ArrayList<>(List.of("/" + container.name()));
-                names.addAll(linkNames.getOrDefault(container.name(), List.of()));
-                json.put("Names", names);
-                listed.add(json);
-              }
-              return Responses.ok(listed);
-            });
+        .enter(stage -> {
+          Dockerd daemon = call.node().daemon(stage);
+          Map<String, List<String>> linkNames = daemon.containers().linkNames();
+          var listed = new ArrayList<Object>();
+          for (Container container : daemon.containers().list(filter, all, limit(call))) {
+            Map<String, Object> json =
+                call.request().flag("size")
+                    ? listedWithSize(container, daemon, stage.nowNanos())
+                    : ContainerJson.listed(
+                        container, daemon.containers().image(container), stage.nowNanos());
+            var names = new ArrayList<>(List.of("/" + container.name()));
+            names.addAll(linkNames.getOrDefault(container.name(), List.of()));
+            json.put("Names", names);
+            listed.add(json);
+          }
+          return Responses.ok(listed);
+        });
   }
 
   /** Returns the summary of a container with its sizes. A list omits a size of 0. */
@@ -71,17 +70,16 @@ final class ContainerOperations {
   }
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
-    return call.ask(
-        daemon -> {
-          Container container = daemon.containers().find(call.argument());
-          Map<String, Object> json = daemon.containers().inspect(container.id());
-          if (call.request().flag("size")) {
-            addSize(json, container, daemon.diskUsage());
-          }
-          if (call.version().atLeast(44) && !call.version().atLeast(45)) {
-            ContainerJson.addOwnAliases(json);
-          }
-          return Responses.ok(json);
-        });
+    return call.ask(daemon -> {
+      Container container = daemon.containers().find(call.argument());
+      Map<String, Object> json = daemon.containers().inspect(container.id());
+      if (call.request().flag("size")) {
+        addSize(json, container, daemon.diskUsage());
+      }
+      if (call.version().atLeast(44) && !call.version().atLeast(45)) {
+        ContainerJson.addOwnAliases(json);
+      }
+      return Responses.ok(json);
+    });
   }
 }

@@ -37,48 +37,45 @@ final class ContainerViewOperations {
   private static CompletableFuture<HttpResponse> top(EngineCall call) {
     String options = call.request().parameter("ps_args").orElse("").strip();
     return call.node()
-        .ask(
-            engine -> {
-              ProcessTable processes =
-                  ProcessTable.of(
-                      engine.lifecycle(),
-                      call.argument(),
-                      options.isEmpty() ? List.of() : List.of(options.split("\\s+")));
-              return Responses.ok(
-                  new JsonObject()
-                      .put("Processes", processes.rows())
-                      .put("Titles", processes.titles())
-                      .build());
-            });
+        .ask(engine -> {
+          ProcessTable processes =
+              ProcessTable.of(
+                  engine.lifecycle(),
+                  call.argument(),
+                  options.isEmpty() ? List.of() : List.of(options.split("\\s+")));
+          return Responses.ok(
+              new JsonObject()
+                  .put("Processes", processes.rows())
+                  .put("Titles", processes.titles())
+                  .build());
+        });
   }
 
   private static CompletableFuture<HttpResponse> changes(EngineCall call) {
     return call.node()
-        .ask(
-            engine -> {
-              List<Object> changes = new ArrayList<>();
-              for (ChangedFile file : engine.lifecycle().changedFiles(call.argument())) {
-                changes.add(
-                    new JsonObject()
-                        .put("Path", file.path())
-                        .put("Kind", file.kind().number())
-                        .build());
-              }
-              return Responses.ok(changes.isEmpty() ? null : changes);
-            });
+        .ask(engine -> {
+          List<Object> changes = new ArrayList<>();
+          for (ChangedFile file : engine.lifecycle().changedFiles(call.argument())) {
+            changes.add(
+                new JsonObject()
+                    .put("Path", file.path())
+                    .put("Kind", file.kind().number())
+                    .build());
+          }
+          return Responses.ok(changes.isEmpty() ? null : changes);
+        });
   }
 
   private static CompletableFuture<HttpResponse> resize(EngineCall call) {
     requireSize(call);
     return call.node()
-        .ask(
-            engine -> {
-              Container container = engine.lifecycle().find(call.argument());
-              if (!container.state().alive()) {
-                throw ContainerErrors.notRunning(container);
-              }
-              return Responses.done();
-            });
+        .ask(engine -> {
+          Container container = engine.lifecycle().find(call.argument());
+          if (!container.state().alive()) {
+            throw ContainerErrors.notRunning(container);
+          }
+          return Responses.done();
+        });
   }
 
   /** Validates the size of a terminal. */
@@ -97,26 +94,24 @@ final class ContainerViewOperations {
     boolean once = call.request().parameter("stream").isPresent() && !call.request().flag("stream");
     return call.node()
         .world()
-        .enter(
-            stage -> {
-              var engine = call.node().engine(stage);
-              Container container = engine.lifecycle().find(call.argument());
-              if (once) {
-                return Responses.ok(statsJson(call, stage, container));
-              }
-              return new HttpResponse.Streamed(
-                  200,
-                  "application/json",
-                  outlet ->
-                      Responses.ignore(
-                          call.node()
-                              .world()
-                              .enter(
-                                  world -> {
-                                    new StatsStream(call, container.id(), outlet).begin(world);
-                                    return null;
-                                  })));
-            });
+        .enter(stage -> {
+          var engine = call.node().engine(stage);
+          Container container = engine.lifecycle().find(call.argument());
+          if (once) {
+            return Responses.ok(statsJson(call, stage, container));
+          }
+          return new HttpResponse.Streamed(
+              200,
+              "application/json",
+              outlet ->
+                  Responses.ignore(
+                      call.node()
+                          .world()
+                          .enter(world -> {
+                            new StatsStream(call, container.id(), outlet).begin(world);
+                            return null;
+                          })));
+        });
   }
 
   private static Map<String, Object> statsJson(

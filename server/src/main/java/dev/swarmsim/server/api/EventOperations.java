@@ -37,22 +37,20 @@ final class EventOperations {
   private record Subscription(
       NodePort node, EventFilter filter, Optional<Long> since, Optional<Long> until) {
     void open(HttpResponse.BodyWriter outlet) {
-      inWorld(
-          stage ->
-              node.daemon(stage)
-                  .system()
-                  .events(filter, since, until, event -> outlet.write(line(event)), outlet::end)
-                  .ifPresent(stop -> outlet.onClose(() -> inWorld(later -> stop.run()))));
+      inWorld(stage ->
+          node.daemon(stage)
+              .system()
+              .events(filter, since, until, event -> outlet.write(line(event)), outlet::end)
+              .ifPresent(stop -> outlet.onClose(() -> inWorld(later -> stop.run()))));
     }
 
     private void inWorld(Consumer<SimStage> action) {
       Responses.ignore(
           node.world()
-              .enter(
-                  stage -> {
-                    action.accept(stage);
-                    return null;
-                  }));
+              .enter(stage -> {
+                action.accept(stage);
+                return null;
+              }));
     }
 
     private static byte[] line(EngineEvent event) {

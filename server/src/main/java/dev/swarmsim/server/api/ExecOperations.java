@@ -57,11 +57,10 @@ final class ExecOperations {
             body.flag("Privileged"));
     String keys =
         DetachKeys.parse(body.text("DetachKeys"))
-            .orElseThrow(
-                () ->
-                    new ApiException(
-                        SERVER_ERROR,
-                        "Invalid escape keys (%s) provided".formatted(body.text("DetachKeys"))));
+            .orElseThrow(() ->
+                new ApiException(
+                    SERVER_ERROR,
+                    "Invalid escape keys (%s) provided".formatted(body.text("DetachKeys"))));
     var options = new ExecOptions(body.text("WorkingDir"), keys);
     return call.node()
         .await(engine -> engine.execs().create(call.argument(), plan, options))
@@ -72,26 +71,24 @@ final class ExecOperations {
     JsonView body = ExecJson.start(call.request().body().isBlank() ? Map.of() : call.body());
     if (body.flag("Detach")) {
       return call.node()
-          .await(
-              engine ->
-                  detached(engine.execs(), call.argument())
-                      .thenRun(() -> endPipedInput(engine.execs(), call.argument())))
+          .await(engine ->
+              detached(engine.execs(), call.argument())
+                  .thenRun(() -> endPipedInput(engine.execs(), call.argument())))
           .thenApply(begun -> Responses.done());
     }
     // As in Docker, this request decides on the framing, not the one that created the exec.
     boolean raw = body.flag("Tty");
     return call.node()
-        .ask(
-            engine -> {
-              Exec exec = engine.execs().find(call.argument());
-              requireRunning(engine.lifecycle().find(exec.container()));
-              return LogStream.hijacked(
-                  call,
-                  raw,
-                  outlet ->
-                      Responses.ignore(
-                          call.node().await(now -> begin(now.execs(), exec, outlet, raw))));
-            });
+        .ask(engine -> {
+          Exec exec = engine.execs().find(call.argument());
+          requireRunning(engine.lifecycle().find(exec.container()));
+          return LogStream.hijacked(
+              call,
+              raw,
+              outlet ->
+                  Responses.ignore(
+                      call.node().await(now -> begin(now.execs(), exec, outlet, raw))));
+        });
   }
 
   private static void requireRunning(Container container) {
@@ -126,11 +123,10 @@ final class ExecOperations {
               @Override
               public void ended(int exitCode) {}
             })
-        .thenCompose(
-            done -> {
-              started.complete(null);
-              return started;
-            });
+        .thenCompose(done -> {
+          started.complete(null);
+          return started;
+        });
   }
 
   private static CompletableFuture<Void> begin(
@@ -140,17 +136,16 @@ final class ExecOperations {
     var reader = new StreamReader(outlet, raw, plan.output(), plan.errors() && !raw);
     return execs
         .start(exec.id(), reader)
-        .whenComplete(
-            (begun, failure) -> {
-              if (failure == null) {
-                listen(execs, exec, outlet, reader);
-              } else if ((failure instanceof CompletionException ? failure.getCause() : failure)
-                  instanceof EngineException error) {
-                reader.fail(error.getMessage());
-              } else {
-                outlet.end();
-              }
-            });
+        .whenComplete((begun, failure) -> {
+          if (failure == null) {
+            listen(execs, exec, outlet, reader);
+          } else if ((failure instanceof CompletionException ? failure.getCause() : failure)
+              instanceof EngineException error) {
+            reader.fail(error.getMessage());
+          } else {
+            outlet.end();
+          }
+        });
   }
 
   /** Forwards input to a process that has started. The end of the input does not close a TTY. */
@@ -191,54 +186,49 @@ final class ExecOperations {
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     return call.node()
-        .ask(
-            engine -> {
-              Exec exec = engine.execs().find(call.argument());
-              ExecPlan plan = exec.plan();
-              var process =
-                  new JsonObject()
-                      .put("tty", plan.terminal())
-                      .put("entrypoint", plan.command().getFirst())
-                      .put("arguments", plan.command().subList(1, plan.command().size()))
-                      .put("privileged", plan.privileged())
-                      .putIfAny("user", user(engine, exec));
-              return Responses.ok(
-                  new JsonObject()
-                      .put("ID", exec.id())
-                      .put("Running", exec.running())
-                      .put(
-                          "ExitCode",
-                          exec.exitCode().isPresent() ? exec.exitCode().getAsInt() : null)
-                      .put("ProcessConfig", process.build())
-                      .put("OpenStdin", plan.input())
-                      .put("OpenStderr", plan.errors())
-                      .put("OpenStdout", plan.output())
-                      .put("CanRemove", false)
-                      .put("ContainerID", exec.container())
-                      .put(
-                          "DetachKeys",
-                          Base64.getEncoder()
-                              .encodeToString(
-                                  engine
-                                      .execs()
-                                      .options(exec.id())
-                                      .detachKeys()
-                                      .getBytes(StandardCharsets.UTF_8)))
-                      .put("Pid", exec.pid())
-                      .build());
-            });
+        .ask(engine -> {
+          Exec exec = engine.execs().find(call.argument());
+          ExecPlan plan = exec.plan();
+          var process =
+              new JsonObject()
+                  .put("tty", plan.terminal())
+                  .put("entrypoint", plan.command().getFirst())
+                  .put("arguments", plan.command().subList(1, plan.command().size()))
+                  .put("privileged", plan.privileged())
+                  .putIfAny("user", user(engine, exec));
+          return Responses.ok(
+              new JsonObject()
+                  .put("ID", exec.id())
+                  .put("Running", exec.running())
+                  .put("ExitCode", exec.exitCode().isPresent() ? exec.exitCode().getAsInt() : null)
+                  .put("ProcessConfig", process.build())
+                  .put("OpenStdin", plan.input())
+                  .put("OpenStderr", plan.errors())
+                  .put("OpenStdout", plan.output())
+                  .put("CanRemove", false)
+                  .put("ContainerID", exec.container())
+                  .put(
+                      "DetachKeys",
+                      Base64.getEncoder()
+                          .encodeToString(
+                              engine
+                                  .execs()
+                                  .options(exec.id())
+                                  .detachKeys()
+                                  .getBytes(StandardCharsets.UTF_8)))
+                  .put("Pid", exec.pid())
+                  .build());
+        });
   }
 
   /** Only validates the request: the terminal size has no effect in a simulation. */
   private static CompletableFuture<HttpResponse> resize(EngineCall call) {
     ContainerViewOperations.requireSize(call);
     return call.node()
-        .ask(
-            engine -> {
-              requireRunning(
-                  engine.lifecycle().find(engine.execs().find(call.argument()).container()));
-              return Responses.done();
-            });
+        .ask(engine -> {
+          requireRunning(engine.lifecycle().find(engine.execs().find(call.argument()).container()));
+          return Responses.done();
+        });
   }
 
   /** A detached exec has no client that could send input. A TTY stays open all the same. */

@@ -36,12 +36,11 @@ final class ImageOperations {
 
   private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new ImageFilter(call.filters());
-    return call.ask(
-        daemon ->
-            Responses.ok(
-                daemon.images().list(filter, call.request().flag("all")).stream()
-                    .map(ImageJson::listed)
-                    .toList()));
+    return call.ask(daemon ->
+        Responses.ok(
+            daemon.images().list(filter, call.request().flag("all")).stream()
+                .map(ImageJson::listed)
+                .toList()));
   }
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
@@ -50,32 +49,27 @@ final class ImageOperations {
   }
 
   private static CompletableFuture<HttpResponse> history(EngineCall call) {
-    return call.ask(
-        daemon ->
-            Responses.ok(
-                daemon.images().history(call.argument()).stream()
-                    .map(
-                        row ->
-                            ImageJson.history(row.id(), row.tags(), row.entry(), row.sizeBytes()))
-                    .toList()));
+    return call.ask(daemon ->
+        Responses.ok(
+            daemon.images().history(call.argument()).stream()
+                .map(row -> ImageJson.history(row.id(), row.tags(), row.entry(), row.sizeBytes()))
+                .toList()));
   }
 
   private static CompletableFuture<HttpResponse> tag(EngineCall call) {
-    return call.ask(
-        daemon -> {
-          daemon.images().tag(call.argument(), call.withTag(call.parameter("repo")));
-          return HttpResponse.empty(CREATED);
-        });
+    return call.ask(daemon -> {
+      daemon.images().tag(call.argument(), call.withTag(call.parameter("repo")));
+      return HttpResponse.empty(CREATED);
+    });
   }
 
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.node()
-        .ask(
-            engine ->
-                Responses.ok(
-                    engine.images().remove(call.argument(), call.request().flag("force")).stream()
-                        .map(ImageOperations::removal)
-                        .toList()));
+        .ask(engine ->
+            Responses.ok(
+                engine.images().remove(call.argument(), call.request().flag("force")).stream()
+                    .map(ImageOperations::removal)
+                    .toList()));
   }
 
   private static Map<String, Object> removal(EngineImages.Removal removal) {
@@ -83,38 +77,33 @@ final class ImageOperations {
   }
 
   private static CompletableFuture<HttpResponse> prune(EngineCall call) {
-    return call.ask(
-        daemon -> {
-          LongSupplier reclaimed = daemon.diskUsage().trackReclaimed();
-          List<Map<String, Object>> removed =
-              daemon.images().prune(call.filters()).stream().map(ImageOperations::removal).toList();
-          return Responses.ok(
-              new JsonObject()
-                  .put("ImagesDeleted", removed.isEmpty() ? null : removed)
-                  .put("SpaceReclaimed", reclaimed.getAsLong())
-                  .build());
-        });
+    return call.ask(daemon -> {
+      LongSupplier reclaimed = daemon.diskUsage().trackReclaimed();
+      List<Map<String, Object>> removed =
+          daemon.images().prune(call.filters()).stream().map(ImageOperations::removal).toList();
+      return Responses.ok(
+          new JsonObject()
+              .put("ImagesDeleted", removed.isEmpty() ? null : removed)
+              .put("SpaceReclaimed", reclaimed.getAsLong())
+              .build());
+    });
   }
 
   /** BuildKit's cache is always empty. That of the classic builder consists of images. */
   private static CompletableFuture<HttpResponse> pruneBuilds(EngineCall call) {
     return call.node()
-        .ask(
-            engine ->
-                Responses.ok(
-                    new JsonObject().put("CachesDeleted", null).put("SpaceReclaimed", 0).build()));
+        .ask(engine ->
+            Responses.ok(
+                new JsonObject().put("CachesDeleted", null).put("SpaceReclaimed", 0).build()));
   }
 
   private static CompletableFuture<HttpResponse> distribution(EngineCall call) {
-    return call.await(
-            daemon ->
-                daemon
-                    .images()
-                    .digest(call.argument(), call.login())
-                    .thenApply(
-                        digest ->
-                            ImageJson.distribution(
-                                digest, daemon.images().platforms(call.argument()))))
+    return call.await(daemon ->
+            daemon
+                .images()
+                .digest(call.argument(), call.login())
+                .thenApply(digest ->
+                    ImageJson.distribution(digest, daemon.images().platforms(call.argument()))))
         .thenApply(Responses::ok);
   }
 
@@ -141,19 +130,17 @@ final class ImageOperations {
   private static CompletableFuture<HttpResponse> push(EngineCall call) {
     String name = call.withTag(call.argument());
     ImageBackend.requireValid(name);
-    return call.ask(
-        daemon ->
-            ProgressStream.of(call, stream -> daemon.images().push(name, call.login(), stream)));
+    return call.ask(daemon ->
+        ProgressStream.of(call, stream -> daemon.images().push(name, call.login(), stream)));
   }
 
   private static CompletableFuture<HttpResponse> login(EngineCall call) {
     return call.await(daemon -> daemon.images().login(RegistryCredentials.forLogin(call.request())))
-        .thenApply(
-            accepted ->
-                Responses.ok(
-                    new JsonObject()
-                        .put("IdentityToken", "")
-                        .put("Status", "Login Succeeded")
-                        .build()));
+        .thenApply(accepted ->
+            Responses.ok(
+                new JsonObject()
+                    .put("IdentityToken", "")
+                    .put("Status", "Login Succeeded")
+                    .build()));
   }
 }

@@ -33,22 +33,20 @@ final class LogOperations {
 
   private static CompletableFuture<HttpResponse> ofContainer(EngineCall call) {
     requireStream(call, BAD_REQUEST);
-    return call.ask(
-        daemon -> {
-          Container container = daemon.containers().findLogged(call.argument());
-          return LogStream.of(call, container, daemon.containers().image(container));
-        });
+    return call.ask(daemon -> {
+      Container container = daemon.containers().findLogged(call.argument());
+      return LogStream.of(call, container, daemon.containers().image(container));
+    });
   }
 
   private static CompletableFuture<HttpResponse> ofService(EngineCall call) {
     requireStream(call, SERVER_ERROR);
     return call.await(daemon -> daemon.services().find(call.argument()))
-        .thenApply(
-            service ->
-                stream(
-                    call,
-                    service.getSpec().getTask(),
-                    task -> task.getServiceId().equals(service.getId())));
+        .thenApply(service ->
+            stream(
+                call,
+                service.getSpec().getTask(),
+                task -> task.getServiceId().equals(service.getId())));
   }
 
   private static CompletableFuture<HttpResponse> ofTask(EngineCall call) {

@@ -150,12 +150,11 @@ final class LogStream {
             // The container may still be waiting for its first or next start.
             stage ->
                 now(stage, call, container)
-                    .map(
-                        now ->
-                            (now.state() == Container.State.EXITED
-                                    && now.endedAtNanos() != container.endedAtNanos())
-                                || (!now.startError().isEmpty()
-                                    && !now.startError().equals(container.startError())))
+                    .map(now ->
+                        (now.state() == Container.State.EXITED
+                                && now.endedAtNanos() != container.endedAtNanos())
+                            || (!now.startError().isEmpty()
+                                && !now.startError().equals(container.startError())))
                     .orElse(true));
     var stream =
         new LogStream(call, stage -> List.of(source(call, container)), options, Format.PLAIN);
@@ -187,23 +186,21 @@ final class LogStream {
   private static Optional<Container> now(SimStage stage, EngineCall call, Container container) {
     return stage
         .engine(call.node().node())
-        .flatMap(
-            engine ->
-                engine.containers().stream()
-                    .filter(other -> other.id().equals(container.id()))
-                    .findFirst());
+        .flatMap(engine ->
+            engine.containers().stream()
+                .filter(other -> other.id().equals(container.id()))
+                .findFirst());
   }
 
   private void begin(HttpResponse.BodyWriter outlet) {
     Responses.ignore(
         call.node()
             .world()
-            .enter(
-                stage -> {
-                  outlet.onClose(() -> disconnected = true);
-                  poll(stage, outlet);
-                  return null;
-                }));
+            .enter(stage -> {
+              outlet.onClose(() -> disconnected = true);
+              poll(stage, outlet);
+              return null;
+            }));
   }
 
   /** Sends new lines. Runs on the world's thread. */

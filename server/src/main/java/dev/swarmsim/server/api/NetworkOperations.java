@@ -39,27 +39,24 @@ final class NetworkOperations {
     // Clients of API 1.44 and later do not send CheckDuplicate.
     NetworkRequest request = NetworkJson.readRequest(call.body(), call.version().atLeast(44));
     return call.node()
-        .await(
-            engine -> {
-              String warning =
-                  engine.networks().local().stream()
-                      .filter(other -> other.name().equals(request.name()))
-                      .findFirst()
-                      .map(
-                          other ->
-                              "Network with name %s (id : %s) already exists"
-                                  .formatted(other.name(), other.id()))
-                      .orElse("");
-              return engine
-                  .networks()
-                  .create(request)
-                  .thenApply(
-                      id ->
-                          new JsonObject()
-                              .put("Id", id)
-                              .put("Warning", id.length() == LOCAL_ID_DIGITS ? warning : "")
-                              .build());
-            })
+        .await(engine -> {
+          String warning =
+              engine.networks().local().stream()
+                  .filter(other -> other.name().equals(request.name()))
+                  .findFirst()
+                  .map(other ->
+                      "Network with name %s (id : %s) already exists"
+                          .formatted(other.name(), other.id()))
+                  .orElse("");
+          return engine
+              .networks()
+              .create(request)
+              .thenApply(id ->
+                  new JsonObject()
+                      .put("Id", id)
+                      .put("Warning", id.length() == LOCAL_ID_DIGITS ? warning : "")
+                      .build());
+        })
         .thenApply(created -> HttpResponse.json(201, Json.compact(created)));
   }
 
@@ -103,11 +100,8 @@ final class NetworkOperations {
 
   private static CompletableFuture<HttpResponse> prune(EngineCall call) {
     return call.await(daemon -> daemon.networks().prune(call.filters()))
-        .thenApply(
-            names ->
-                Responses.ok(
-                    new JsonObject()
-                        .put("NetworksDeleted", names.isEmpty() ? null : names)
-                        .build()));
+        .thenApply(names ->
+            Responses.ok(
+                new JsonObject().put("NetworksDeleted", names.isEmpty() ? null : names).build()));
   }
 }

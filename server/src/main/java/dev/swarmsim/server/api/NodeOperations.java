@@ -24,12 +24,8 @@ final class NodeOperations {
 
   private static CompletableFuture<HttpResponse> list(EngineCall call) {
     var filter = new NodeFilter(call.filters());
-    return call.await(
-        daemon ->
-            daemon
-                .nodes()
-                .list(filter)
-                .thenApply(nodes -> json(call, daemon.certificates(), nodes)));
+    return call.await(daemon ->
+        daemon.nodes().list(filter).thenApply(nodes -> json(call, daemon.certificates(), nodes)));
   }
 
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {

@@ -26,21 +26,19 @@ record ProgressStream(HttpResponse.BodyWriter writer) implements Consumer<ImageP
           Responses.ignore(
               call.node()
                   .world()
-                  .enterAsync(
-                      stage ->
-                          CompletableFuture.completedFuture(stream)
-                              .thenCompose(operation::apply)
-                              .handle(
-                                  (result, failure) -> {
-                                    if (failure != null) {
-                                      stream.fail(
-                                          failure instanceof CompletionException
-                                              ? failure.getCause()
-                                              : failure);
-                                    }
-                                    writer.end();
-                                    return null;
-                                  })));
+                  .enterAsync(stage ->
+                      CompletableFuture.completedFuture(stream)
+                          .thenCompose(operation::apply)
+                          .handle((result, failure) -> {
+                            if (failure != null) {
+                              stream.fail(
+                                  failure instanceof CompletionException
+                                      ? failure.getCause()
+                                      : failure);
+                            }
+                            writer.end();
+                            return null;
+                          })));
         });
   }
 

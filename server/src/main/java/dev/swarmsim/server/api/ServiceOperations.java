@@ -39,13 +39,12 @@ final class ServiceOperations {
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
     ServiceSpec spec = ServiceJson.readRequest(call.body());
-    return call.await(
-            daemon ->
-                daemon
-                    .services()
-                    .named(call.login().attachTo(spec, spec))
-                    .thenCompose(daemon.networks()::resolve)
-                    .thenCompose(daemon.services()::create))
+    return call.await(daemon ->
+            daemon
+                .services()
+                .named(call.login().attachTo(spec, spec))
+                .thenCompose(daemon.networks()::resolve)
+                .thenCompose(daemon.services()::create))
         .thenApply(service -> Responses.created(service.getId()));
   }
 
@@ -59,13 +58,12 @@ final class ServiceOperations {
               return services
                   .find(call.argument())
                   .thenCombine(daemon.networks().resolve(spec), Update::new)
-                  .thenCompose(
-                      update ->
-                          services.update(
-                              update.service(),
-                              version,
-                              call.login().attachTo(update.spec(), update.service().getSpec()),
-                              rollback));
+                  .thenCompose(update ->
+                      services.update(
+                          update.service(),
+                          version,
+                          call.login().attachTo(update.spec(), update.service().getSpec()),
+                          rollback));
             })
         .thenApply(done -> Responses.ok(Collections.singletonMap("Warnings", null)));
   }
@@ -76,10 +74,8 @@ final class ServiceOperations {
   private static CompletableFuture<HttpResponse> inspect(EngineCall call) {
     boolean defaults = call.request().flag("insertDefaults");
     return call.await(daemon -> daemon.services().find(call.argument()))
-        .thenApply(
-            service ->
-                Responses.ok(
-                    defaults ? ServiceJson.withDefaults(service) : ServiceJson.of(service)));
+        .thenApply(service ->
+            Responses.ok(defaults ? ServiceJson.withDefaults(service) : ServiceJson.of(service)));
   }
 
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {

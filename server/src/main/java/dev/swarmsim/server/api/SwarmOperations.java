@@ -34,14 +34,10 @@ final class SwarmOperations {
   private static CompletableFuture<HttpResponse> init(EngineCall call) {
     Object body = call.body();
     SwarmInit request = SwarmBodies.init(body);
-    return call.await(
-            daemon ->
-                daemon
-                    .swarm()
-                    .init(
-                        request,
-                        SwarmBodies.listenAddress(body),
-                        SwarmBodies.dataPathAddress(body)))
+    return call.await(daemon ->
+            daemon
+                .swarm()
+                .init(request, SwarmBodies.listenAddress(body), SwarmBodies.dataPathAddress(body)))
         // Clients expect to use the node as soon as they have the response.
         .thenCompose(
             id -> call.await(daemon -> daemon.swarm().awaitReady(id)).thenApply(ready -> id))

@@ -15,12 +15,9 @@ final class TimeParameters {
    */
   static Optional<Long> parameter(EngineCall call, String name) {
     Optional<String> text = call.request().parameter(name).filter(given -> !given.isEmpty());
-    return text.map(
-        seconds ->
-            Timestamps.fromUnixSeconds(seconds)
-                .orElseThrow(
-                    () ->
-                        new ApiException(
-                            400, "invalid value for \"%s\": %s".formatted(name, seconds))));
+    return text.map(seconds ->
+        Timestamps.fromUnixSeconds(seconds)
+            .orElseThrow(() ->
+                new ApiException(400, "invalid value for \"%s\": %s".formatted(name, seconds))));
   }
 }

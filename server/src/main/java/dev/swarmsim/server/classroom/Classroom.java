@@ -66,12 +66,11 @@ final class Classroom implements AutoCloseable {
     }
     store
         .get(KEY)
-        .ifPresent(
-            stored -> {
-              joinCode = stored.text("code");
-              paused = stored.flag("paused");
-              start = start(stored.text("start")).orElse(start);
-            });
+        .ifPresent(stored -> {
+          joinCode = stored.text("code");
+          paused = stored.flag("paused");
+          start = start(stored.text("start")).orElse(start);
+        });
     save();
     this.lessonChanged = guesses.resume(start.lesson());
     store
@@ -111,10 +110,8 @@ final class Classroom implements AutoCloseable {
         IntStream.rangeClosed(1, capacity)
             .filter(n -> !seats.containsKey(n))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new ClassroomException(
-                        409, "All seats are taken. Ask your teacher to free one."));
+            .orElseThrow(() ->
+                new ClassroomException(409, "All seats are taken. Ask your teacher to free one."));
     String token = AccessCodes.token();
     store.put(
         "seat " + number,
@@ -228,9 +225,8 @@ final class Classroom implements AutoCloseable {
         .put(
             "starts",
             starts.stream()
-                .map(
-                    known ->
-                        new JsonObject().put("id", known.id()).put("title", known.title()).build())
+                .map(known ->
+                    new JsonObject().put("id", known.id()).put("title", known.title()).build())
                 .toList());
   }
 

@@ -134,16 +134,15 @@ public final class ClassroomServer implements AutoCloseable {
     return request ->
         CompletableFuture.completedFuture(request)
             .thenCompose(routes::handle)
-            .exceptionally(
-                failure ->
-                    switch (failure.getCause()) {
-                      case ClassroomException rejected -> rejected.response();
-                      case IllegalArgumentException invalid ->
-                          HttpResponse.text(400, invalid.getMessage() + "\n");
-                      default ->
-                          HttpResponse.text(
-                              500, "internal error in swarmsim: " + failure.getCause() + "\n");
-                    })
+            .exceptionally(failure ->
+                switch (failure.getCause()) {
+                  case ClassroomException rejected -> rejected.response();
+                  case IllegalArgumentException invalid ->
+                      HttpResponse.text(400, invalid.getMessage() + "\n");
+                  default ->
+                      HttpResponse.text(
+                          500, "internal error in swarmsim: " + failure.getCause() + "\n");
+                })
             .thenApply(response -> ControlRoutes.forPage(request, response).with(HEADERS));
   }
 

@@ -57,12 +57,11 @@ final class Guesses {
     this.store = store;
     store
         .get("guesses")
-        .ifPresent(
-            value -> {
-              round = value.integer("round");
-              holding = value.flag("holding");
-              revealed = value.integer("revealed");
-            });
+        .ifPresent(value -> {
+          round = value.integer("round");
+          holding = value.flag("holding");
+          revealed = value.integer("revealed");
+        });
     for (ClassStore.Value value : store.all("question")) {
       Question question = Question.of(value);
       questions.put(question.key(), question);
@@ -245,12 +244,11 @@ final class Guesses {
             .put(
                 "seats",
                 IntStream.range(0, question.options().size())
-                    .mapToObj(
-                        option ->
-                            given.stream()
-                                .filter(guess -> guess.option() == option)
-                                .map(Guess::seat)
-                                .toList())
+                    .mapToObj(option ->
+                        given.stream()
+                            .filter(guess -> guess.option() == option)
+                            .map(Guess::seat)
+                            .toList())
                     .toList())
             .put("revealed", question.step() <= revealed);
     return (question.step() <= revealed ? json.put("answer", answer(question)) : json).build();

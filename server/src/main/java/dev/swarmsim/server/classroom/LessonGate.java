@@ -38,13 +38,12 @@ final class LessonGate {
     // On the world's thread, so that the lesson cannot move between the test and the request.
     return world
         .live()
-        .enterAsync(
-            stage ->
-                world
-                    .live()
-                    .lesson()
-                    .map(play -> handle(world, play, request, routes))
-                    .orElseGet(() -> routes.handle(request)));
+        .enterAsync(stage ->
+            world
+                .live()
+                .lesson()
+                .map(play -> handle(world, play, request, routes))
+                .orElseGet(() -> routes.handle(request)));
   }
 
   private CompletableFuture<HttpResponse> handle(

@@ -47,9 +47,8 @@ final class ResultsCsv {
           .put(result.question().stepKey(), result);
     }
     var csv = new StringBuilder(BYTE_ORDER_MARK).append(line(header(steps.values())));
-    names.forEach(
-        (seat, name) ->
-            csv.append(line(row(seat, name, steps.keySet(), bySeat.getOrDefault(seat, Map.of())))));
+    names.forEach((seat, name) ->
+        csv.append(line(row(seat, name, steps.keySet(), bySeat.getOrDefault(seat, Map.of())))));
     return csv.toString();
   }
 
@@ -58,11 +57,10 @@ final class ResultsCsv {
     for (Question question : steps) {
       long earlier =
           steps.stream()
-              .filter(
-                  other ->
-                      other.lesson().equals(question.lesson())
-                          && other.round() > 0
-                          && other.round() < question.round())
+              .filter(other ->
+                  other.lesson().equals(question.lesson())
+                      && other.round() > 0
+                      && other.round() < question.round())
               .map(Question::round)
               .distinct()
               .count();

@@ -164,11 +164,10 @@ final class Seat {
             .put("away", clock.getAsLong() - seenNanos > AWAY_NANOS)
             .build();
     return SeatOverview.of(swarm, branch)
-        .thenApply(
-            summary -> {
-              own.putAll(summary.build());
-              return own;
-            });
+        .thenApply(summary -> {
+          own.putAll(summary.build());
+          return own;
+        });
   }
 
   private HttpResponse status() {

@@ -46,22 +46,20 @@ final class SeatOverview {
             .put(
                 "nodes",
                 nodes.stream()
-                    .map(
-                        node ->
-                            new JsonObject()
-                                .put("name", node.name())
-                                .put("state", state(node, quorum, reached))
-                                .build())
+                    .map(node ->
+                        new JsonObject()
+                            .put("name", node.name())
+                            .put("state", state(node, quorum, reached))
+                            .build())
                     .toList());
     live.lesson()
-        .ifPresent(
-            play ->
-                json.put("lesson", play.lesson().title())
-                    .put("phase", play.phase().name().toLowerCase(Locale.ROOT))
-                    .put("step", play.stepNumber())
-                    .put("steps", play.lesson().steps().size())
-                    .put("guesses", play.guesses())
-                    .put("rightGuesses", play.rightGuesses()));
+        .ifPresent(play ->
+            json.put("lesson", play.lesson().title())
+                .put("phase", play.phase().name().toLowerCase(Locale.ROOT))
+                .put("step", play.stepNumber())
+                .put("steps", play.lesson().steps().size())
+                .put("guesses", play.guesses())
+                .put("rightGuesses", play.rightGuesses()));
     return json;
   }
 

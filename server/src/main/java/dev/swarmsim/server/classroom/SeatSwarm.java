@@ -149,12 +149,11 @@ final class SeatSwarm {
   private BiFunction<LiveWorld, String, HttpHandler> handlers(
       StartingPoint origin, ScenarioParser reader) {
     return EngineServer.handlers(origin.scenario().cluster(), reader)
-        .andThen(
-            handler ->
-                request -> {
-                  registerThread();
-                  return handler.handle(request);
-                });
+        .andThen(handler ->
+            request -> {
+              registerThread();
+              return handler.handle(request);
+            });
   }
 
   private synchronized void repeatPause() {
@@ -218,13 +217,12 @@ final class SeatSwarm {
 
   /** Returns the branch with an id, or else the main one; empty unless the swarm is running. */
   Optional<SessionWorld> world(String branchId) {
-    return running.map(
-        now ->
-            now.world().branches().all().stream()
-                .filter(branch -> Integer.toString(branch.id()).equals(branchId))
-                .findFirst()
-                .map(Branches.Branch::world)
-                .orElse(now.world()));
+    return running.map(now ->
+        now.world().branches().all().stream()
+            .filter(branch -> Integer.toString(branch.id()).equals(branchId))
+            .findFirst()
+            .map(Branches.Branch::world)
+            .orElse(now.world()));
   }
 
   /** Serves a route of the control port. */
@@ -241,19 +239,17 @@ final class SeatSwarm {
     pending.add(entry);
     CompletableFuture<?> unused =
         built
-            .thenCompose(
-                done ->
-                    running
-                        .map(now -> route(now, request))
-                        .orElseGet(() -> CompletableFuture.completedFuture(stopped())))
-            .whenComplete(
-                (result, failure) -> {
-                  if (failure == null) {
-                    response.complete(result);
-                  } else {
-                    response.completeExceptionally(failure);
-                  }
-                });
+            .thenCompose(done ->
+                running
+                    .map(now -> route(now, request))
+                    .orElseGet(() -> CompletableFuture.completedFuture(stopped())))
+            .whenComplete((result, failure) -> {
+              if (failure == null) {
+                response.complete(result);
+              } else {
+                response.completeExceptionally(failure);
+              }
+            });
     return response.whenComplete((result, failure) -> pending.remove(entry));
   }
 
@@ -280,16 +276,15 @@ final class SeatSwarm {
     for (LiveWorld live : worlds()) {
       // On the world's thread, so that it follows the student's earlier requests.
       CompletableFuture<?> unused =
-          live.enterAsync(
-              stage -> {
-                if (pause && live.speed() > 0) {
-                  held.add(live);
-                  return live.pause();
-                }
-                return !pause && held.remove(live)
-                    ? live.resume()
-                    : CompletableFuture.completedFuture(null);
-              });
+          live.enterAsync(stage -> {
+            if (pause && live.speed() > 0) {
+              held.add(live);
+              return live.pause();
+            }
+            return !pause && held.remove(live)
+                ? live.resume()
+                : CompletableFuture.completedFuture(null);
+          });
     }
     if (pause) {
       CompletableFuture<?> unused = markTime();

@@ -63,12 +63,11 @@ final class SeatWatchdog {
   void check(List<Seat> seats) {
     List<SeatSwarm> swarms =
         seats.stream().map(Seat::swarm).filter(swarm -> swarm.stopReason().isEmpty()).toList();
-    usages.forEach(
-        (swarm, usage) -> {
-          if (!swarms.contains(swarm)) {
-            ending.addAll(usage.cpuNanos.keySet());
-          }
-        });
+    usages.forEach((swarm, usage) -> {
+      if (!swarms.contains(swarm)) {
+        ending.addAll(usage.cpuNanos.keySet());
+      }
+    });
     ending.removeIf(thread -> !thread.isAlive());
     usages.keySet().retainAll(Set.copyOf(swarms));
     for (SeatSwarm swarm : swarms) {

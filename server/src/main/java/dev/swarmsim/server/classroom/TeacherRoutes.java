@@ -107,12 +107,10 @@ final class TeacherRoutes implements HttpHandler {
     for (Question question : guesses.reveal(step)) {
       start
           .lesson()
-          .ifPresent(
-              lesson ->
-                  background.execute(
-                      () ->
-                          AnswerKey.of(question, lesson, start.header())
-                              .ifPresent(option -> guesses.simulated(question, option))));
+          .ifPresent(lesson ->
+              background.execute(() ->
+                  AnswerKey.of(question, lesson, start.header())
+                      .ifPresent(option -> guesses.simulated(question, option))));
     }
   }
 
@@ -121,10 +119,9 @@ final class TeacherRoutes implements HttpHandler {
         .parameter(name)
         .filter(text -> text.matches("[0-9]{1,4}"))
         .map(Integer::parseInt)
-        .orElseThrow(
-            () ->
-                new ClassroomException(
-                    400, "\"%s\" must be the number of a %s.".formatted(name, name)));
+        .orElseThrow(() ->
+            new ClassroomException(
+                400, "\"%s\" must be the number of a %s.".formatted(name, name)));
   }
 
   private CompletableFuture<HttpResponse> overview() {
@@ -135,12 +132,11 @@ final class TeacherRoutes implements HttpHandler {
             .map(Seat::overview)
             .toList();
     return CompletableFuture.allOf(seats.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            done ->
-                HttpResponse.json(
-                    200,
-                    Json.compact(
-                        json.put("seats", seats.stream().map(CompletableFuture::join).toList())
-                            .build())));
+        .thenApply(done ->
+            HttpResponse.json(
+                200,
+                Json.compact(
+                    json.put("seats", seats.stream().map(CompletableFuture::join).toList())
+                        .build())));
   }
 }

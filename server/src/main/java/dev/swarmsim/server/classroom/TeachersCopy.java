@@ -32,22 +32,14 @@ final class TeachersCopy {
   static CompletableFuture<StartingPoint> of(SessionWorld world, ClassStore store) {
     return world
         .live()
-        .enterAsync(
-            stage ->
-                SessionCopy.of(world)
-                    .thenApply(
-                        copy -> {
-                          Optional<LessonScript> lesson =
-                              world.live().lesson().map(LessonPlay::lesson);
-                          store(world, lesson, store);
-                          return new StartingPoint(
-                              ID,
-                              TITLE,
-                              world.header(),
-                              world.scenario(),
-                              lesson,
-                              copy::replayInto);
-                        }));
+        .enterAsync(stage ->
+            SessionCopy.of(world)
+                .thenApply(copy -> {
+                  Optional<LessonScript> lesson = world.live().lesson().map(LessonPlay::lesson);
+                  store(world, lesson, store);
+                  return new StartingPoint(
+                      ID, TITLE, world.header(), world.scenario(), lesson, copy::replayInto);
+                }));
   }
 
   private static void store(SessionWorld world, Optional<LessonScript> lesson, ClassStore store) {

@@ -145,10 +145,9 @@ public final class ClientNetwork {
         () ->
             rejection(request, api)
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(
-                    () ->
-                        node.handle(request)
-                            .thenApply(response -> tapped(request, response, api, listener)));
+                .orElseGet(() ->
+                    node.handle(request)
+                        .thenApply(response -> tapped(request, response, api, listener)));
     if (fault.isEmpty()) {
       return deliver.get();
     }
@@ -219,14 +218,13 @@ public final class ClientNetwork {
             .client()
             .copy()
             .orTimeout(1, TimeUnit.MINUTES)
-            .whenComplete(
-                (client, gone) -> {
-                  if (gone == null) {
-                    client.onClose(() -> forget(stream));
-                  } else {
-                    forget(stream);
-                  }
-                });
+            .whenComplete((client, gone) -> {
+              if (gone == null) {
+                client.onClose(() -> forget(stream));
+              } else {
+                forget(stream);
+              }
+            });
     return new HttpResponse.Streamed(
         streamed.status(),
         streamed.contentType(),

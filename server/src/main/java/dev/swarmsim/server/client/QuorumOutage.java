@@ -33,16 +33,15 @@ public record QuorumOutage(LiveWorld world, HttpHandler control) {
    * @return false if there is no leader with a follower
    */
   CompletableFuture<Boolean> blockAcknowledgements() {
-    return world.enter(
-        stage -> {
-          List<String> leader = stage.facts().leader().stream().toList();
-          List<String> followers =
-              stage.view().liveMembers().stream().filter(node -> !leader.contains(node)).toList();
-          return !leader.isEmpty()
-              && !followers.isEmpty()
-              && partition(List.of(leader, followers), ", one-way: in")
-              && (followers.size() == 1 || separate(followers));
-        });
+    return world.enter(stage -> {
+      List<String> leader = stage.facts().leader().stream().toList();
+      List<String> followers =
+          stage.view().liveMembers().stream().filter(node -> !leader.contains(node)).toList();
+      return !leader.isEmpty()
+          && !followers.isEmpty()
+          && partition(List.of(leader, followers), ", one-way: in")
+          && (followers.size() == 1 || separate(followers));
+    });
   }
 
   /**
@@ -52,15 +51,14 @@ public record QuorumOutage(LiveWorld world, HttpHandler control) {
    * @return false if there is only one manager
    */
   CompletableFuture<Boolean> removeLeader() {
-    return world.enter(
-        stage -> {
-          long endNanos = stage.nowNanos() + NANOS;
-          boolean separated = separate(stage.view().liveMembers());
-          while (separated && stage.facts().leaders() > 0 && stage.nowNanos() < endNanos) {
-            world.skip(TimeUnit.SECONDS.toNanos(4)).join();
-          }
-          return separated;
-        });
+    return world.enter(stage -> {
+      long endNanos = stage.nowNanos() + NANOS;
+      boolean separated = separate(stage.view().liveMembers());
+      while (separated && stage.facts().leaders() > 0 && stage.nowNanos() < endNanos) {
+        world.skip(TimeUnit.SECONDS.toNanos(4)).join();
+      }
+      return separated;
+    });
   }
 
   private boolean separate(List<String> managers) {

@@ -64,11 +64,10 @@ public final class ControlRoutes implements HttpHandler {
       case "GET /stage", "GET /beside" ->
           // A lesson may replace the branch's world while the response waits.
           feed.respond(branch.world(), request)
-              .thenCompose(
-                  response ->
-                      branches.find(request).filter(now -> !now.equals(branch)).isPresent()
-                          ? route(request)
-                          : CompletableFuture.completedFuture(response));
+              .thenCompose(response ->
+                  branches.find(request).filter(now -> !now.equals(branch)).isPresent()
+                      ? route(request)
+                      : CompletableFuture.completedFuture(response));
       case "GET /branches" ->
           CompletableFuture.completedFuture(
               json(branches.all().stream().map(DiagramFeed::json).toList()));

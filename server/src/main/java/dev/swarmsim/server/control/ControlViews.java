@@ -92,19 +92,16 @@ final class ControlViews implements HttpHandler {
       case "/kubernetes" ->
           world
               .twin()
-              .map(
-                  twin ->
-                      twin.comparison()
-                          .thenApply(result -> json(Json.compact(result.phasesJson()))))
-              .orElseGet(
-                  () ->
-                      CompletableFuture.completedFuture(
-                          text(
-                              501,
-                              world
-                                  .orchestrator()
-                                  .refusal(Capability.TWIN, "/kubernetes")
-                                  .orElse("/kubernetes needs a session"))));
+              .map(twin ->
+                  twin.comparison().thenApply(result -> json(Json.compact(result.phasesJson()))))
+              .orElseGet(() ->
+                  CompletableFuture.completedFuture(
+                      text(
+                          501,
+                          world
+                              .orchestrator()
+                              .refusal(Capability.TWIN, "/kubernetes")
+                              .orElse("/kubernetes needs a session"))));
       case "/state" ->
           switch (request.parameter("cut").orElse("all")) {
             case "all" -> state(LiveState.Links.ALL);
@@ -121,11 +118,10 @@ final class ControlViews implements HttpHandler {
   private CompletableFuture<HttpResponse> state(LiveState.Links links) {
     return fresh(links)
         .map(CompletableFuture::completedFuture)
-        .orElseGet(
-            () ->
-                world
-                    .enter(stage -> fresh(links).orElseGet(() -> render(stage, links)))
-                    .exceptionally(failure -> json(failed())));
+        .orElseGet(() ->
+            world
+                .enter(stage -> fresh(links).orElseGet(() -> render(stage, links)))
+                .exceptionally(failure -> json(failed())));
   }
 
   private Optional<HttpResponse> fresh(LiveState.Links links) {

@@ -28,11 +28,10 @@ final class EngineMetrics {
     for (String node : stage.names()) {
       stage
           .engine(node)
-          .ifPresent(
-              engine -> {
-                engines.put(node, engine);
-                infos.put(node, engine.info());
-              });
+          .ifPresent(engine -> {
+            engines.put(node, engine);
+            infos.put(node, engine.info());
+          });
     }
     machine();
     containers();
@@ -44,61 +43,55 @@ final class EngineMetrics {
         "engine_daemon_engine_info",
         "gauge",
         "The information related to the engine and the OS it is running on");
-    infos.forEach(
-        (node, info) ->
-            out.line(
-                "engine_daemon_engine_info",
-                String.join(
-                    ",",
-                    label("node", node),
-                    label("architecture", info.description().getPlatform().getArchitecture()),
-                    label("os_type", info.description().getPlatform().getOs()),
-                    label("version", info.serverVersion())),
-                1));
+    infos.forEach((node, info) ->
+        out.line(
+            "engine_daemon_engine_info",
+            String.join(
+                ",",
+                label("node", node),
+                label("architecture", info.description().getPlatform().getArchitecture()),
+                label("os_type", info.description().getPlatform().getOs()),
+                label("version", info.serverVersion())),
+            1));
     out.family(
         "engine_daemon_engine_cpus_cpus",
         "gauge",
         "The number of cpus that the host system of the engine has");
-    infos.forEach(
-        (node, info) ->
-            out.line(
-                "engine_daemon_engine_cpus_cpus",
-                label("node", node),
-                info.description().getResources().getNanoCpus() / NANO_CPUS));
+    infos.forEach((node, info) ->
+        out.line(
+            "engine_daemon_engine_cpus_cpus",
+            label("node", node),
+            info.description().getResources().getNanoCpus() / NANO_CPUS));
     out.family(
         "engine_daemon_engine_memory_bytes",
         "gauge",
         "The number of bytes of memory that the host system of the engine has");
-    infos.forEach(
-        (node, info) ->
-            out.line(
-                "engine_daemon_engine_memory_bytes",
-                label("node", node),
-                (double) info.description().getResources().getMemoryBytes()));
+    infos.forEach((node, info) ->
+        out.line(
+            "engine_daemon_engine_memory_bytes",
+            label("node", node),
+            (double) info.description().getResources().getMemoryBytes()));
   }
 
   private void containers() {
     String name = "engine_daemon_container_states_containers";
     out.family(name, "gauge", "The count of containers in various states");
-    engines.forEach(
-        (node, engine) -> {
-          var states = new TreeMap<String, Long>();
-          states.put("paused", 0L);
-          states.put("running", 0L);
-          states.put("stopped", 0L);
-          for (Container container : engine.containers()) {
-            states.merge(word(container.state()), 1L, Long::sum);
-          }
-          out.states(name, node, states);
-        });
+    engines.forEach((node, engine) -> {
+      var states = new TreeMap<String, Long>();
+      states.put("paused", 0L);
+      states.put("running", 0L);
+      states.put("stopped", 0L);
+      for (Container container : engine.containers()) {
+        states.merge(word(container.state()), 1L, Long::sum);
+      }
+      out.states(name, node, states);
+    });
   }
 
   private void events() {
     out.family("engine_daemon_events_total", "counter", "The number of events logged");
-    engines.forEach(
-        (node, engine) ->
-            out.line(
-                "engine_daemon_events_total", label("node", node), (double) engine.eventCount()));
+    engines.forEach((node, engine) ->
+        out.line("engine_daemon_events_total", label("node", node), (double) engine.eventCount()));
     String subscribers = "engine_daemon_events_subscribers_total";
     out.family(subscribers, "gauge", "The number of current subscribers to events");
     engines.forEach(

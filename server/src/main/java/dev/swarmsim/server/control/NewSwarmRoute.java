@@ -54,11 +54,10 @@ final class NewSwarmRoute implements HttpHandler {
             request.parameter("static-pods").orElse("false"));
     Branches branches = served.branches();
     branches.all().stream()
-        .filter(
-            branch ->
-                Orchestrators.profiles().stream()
-                    .map(NewSwarmRoute::label)
-                    .anyMatch(branch.label()::equals))
+        .filter(branch ->
+            Orchestrators.profiles().stream()
+                .map(NewSwarmRoute::label)
+                .anyMatch(branch.label()::equals))
         .forEach(branch -> branches.remove(branch.id()));
     Branches.Branch branch =
         branches.open(
@@ -107,10 +106,9 @@ final class NewSwarmRoute implements HttpHandler {
     String name =
         request.parameter("orchestrator").orElse(Orchestrators.profiles().getFirst().name());
     return Orchestrators.named(name)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "\"orchestrator\" must be %s, not \"%s\""
-                        .formatted(Orchestrators.choices(), name)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "\"orchestrator\" must be %s, not \"%s\""
+                    .formatted(Orchestrators.choices(), name)));
   }
 }

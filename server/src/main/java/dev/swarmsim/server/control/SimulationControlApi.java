@@ -115,10 +115,9 @@ public final class SimulationControlApi implements HttpHandler {
       case "POST /docker" -> docker(request);
       case "POST /kubectl" -> kubectl(request);
       case "POST " + TerminalRoutes.PATH ->
-          world.enterAsync(
-              stage ->
-                  new TerminalRoutes(world)
-                      .run(stage, node(request, stage, firstServer(stage)), request));
+          world.enterAsync(stage ->
+              new TerminalRoutes(world)
+                  .run(stage, node(request, stage, firstServer(stage)), request));
       case "POST /pause" -> world.pause().thenApply(done -> text(200, "time stands still"));
       case "POST /resume" -> world.resume().thenApply(done -> text(200, speed()));
       case "POST /speed" ->
@@ -154,9 +153,8 @@ public final class SimulationControlApi implements HttpHandler {
     if (request.parameter("to").filter("change"::equals).isPresent()) {
       return world
           .skipToChange()
-          .thenApply(
-              changed ->
-                  text(200, changed ? "advanced to the next change" : "nothing happened for 60 s"));
+          .thenApply(changed ->
+              text(200, changed ? "advanced to the next change" : "nothing happened for 60 s"));
     }
     Optional<String> until = request.parameter("until");
     if (until.isPresent()) {
@@ -177,40 +175,38 @@ public final class SimulationControlApi implements HttpHandler {
   }
 
   private CompletableFuture<HttpResponse> step(String body) {
-    return world.enter(
-        stage -> {
-          try {
-            steps++;
-            var step = reader.step(cluster, body, "live-" + steps, stage.nowNanos());
-            long logged = world.log().count();
-            Optional<String> wrong = stage.actStrictly(step);
-            world.redraw();
-            String done = step.action().toString();
-            if (wrong.isEmpty()) {
-              world.lesson().ifPresent(LessonPlay::noticeStep);
-            }
-            return wrong
-                .map(problem -> text(409, problem))
-                .orElseGet(() -> text(200, done).with(effects(logged)));
-          } catch (ScenarioException invalid) {
-            return text(400, invalid.getMessage().strip());
-          }
-        });
+    return world.enter(stage -> {
+      try {
+        steps++;
+        var step = reader.step(cluster, body, "live-" + steps, stage.nowNanos());
+        long logged = world.log().count();
+        Optional<String> wrong = stage.actStrictly(step);
+        world.redraw();
+        String done = step.action().toString();
+        if (wrong.isEmpty()) {
+          world.lesson().ifPresent(LessonPlay::noticeStep);
+        }
+        return wrong
+            .map(problem -> text(409, problem))
+            .orElseGet(() -> text(200, done).with(effects(logged)));
+      } catch (ScenarioException invalid) {
+        return text(400, invalid.getMessage().strip());
+      }
+    });
   }
 
   private CompletableFuture<HttpResponse> play(double number) {
-    return world.enter(
-        stage -> {
-          List<Step> all = stage.scenario().steps();
-          if (number < 1 || number > all.size() || number != Math.rint(number)) {
-            return text(400, "no such step; the scenario has " + all.size());
-          }
-          world.playedSteps().start(stage.renamed(all.get((int) number - 1)));
-          // In lockstep, a quick command ends before a client can react. A slow one may wait for
-          // that client.
-          world.demand(world.playedSteps()::ended, TimeUnit.SECONDS.toNanos(1));
-          return text(200, "started");
-        });
+    return world.enter(stage -> {
+      List<Step> all = stage.scenario().steps();
+      if (number < 1 || number > all.size() || number != Math.rint(number)) {
+        return text(400, "no such step; the scenario has " + all.size());
+      }
+      world.playedSteps().start(stage.renamed(all.get((int) number - 1)));
+      // In lockstep, a quick command ends before a client can react. A slow one may wait for
+      // that client.
+      world.demand(world.playedSteps()::ended, TimeUnit.SECONDS.toNanos(1));
+      return text(200, "started");
+    });
   }
 
   private Map<String, String> effects(long logged) {
@@ -225,56 +221,50 @@ public final class SimulationControlApi implements HttpHandler {
 
   private CompletableFuture<HttpResponse> docker(HttpRequest request) {
     String command = request.body().strip().replaceFirst("^docker ", "");
-    return world.enterAsync(
-        stage -> {
-          String node = node(request, stage, stage.names().getFirst());
-          // In a lesson about both orchestrators, docker means the swarm.
-          Optional<LessonStages> both =
-              world.lesson().map(LessonPlay::stages).filter(stages -> stages.swarm().isPresent());
-          if (both.isPresent()) {
-            SimStage swarm = both.get().swarm().orElseThrow();
-            String manager = swarm.nodeName(node);
-            return run(
-                both.get().swarmDrawing().orElseThrow(),
-                manager,
-                "docker " + command,
-                () ->
-                    swarm
-                        .commands()
-                        .type(
-                            EngineClient.NAME,
-                            manager,
-                            command,
-                            StageCommands.TYPED_TIMEOUT_NANOS));
-          }
-          return run(
-              world.recorder(),
-              node,
-              "docker " + command,
-              () ->
-                  stage
-                      .commands()
-                      .type(EngineClient.NAME, node, command, StageCommands.TYPED_TIMEOUT_NANOS));
-        });
+    return world.enterAsync(stage -> {
+      String node = node(request, stage, stage.names().getFirst());
+      // In a lesson about both orchestrators, docker means the swarm.
+      Optional<LessonStages> both =
+          world.lesson().map(LessonPlay::stages).filter(stages -> stages.swarm().isPresent());
+      if (both.isPresent()) {
+        SimStage swarm = both.get().swarm().orElseThrow();
+        String manager = swarm.nodeName(node);
+        return run(
+            both.get().swarmDrawing().orElseThrow(),
+            manager,
+            "docker " + command,
+            () ->
+                swarm
+                    .commands()
+                    .type(EngineClient.NAME, manager, command, StageCommands.TYPED_TIMEOUT_NANOS));
+      }
+      return run(
+          world.recorder(),
+          node,
+          "docker " + command,
+          () ->
+              stage
+                  .commands()
+                  .type(EngineClient.NAME, node, command, StageCommands.TYPED_TIMEOUT_NANOS));
+    });
   }
 
   private CompletableFuture<HttpResponse> kubectl(HttpRequest request) {
     KubectlRequest typed = KubectlRequest.of(request);
-    return world.enterAsync(
-        stage -> {
-          stage.orchestrator().require(Capability.KUBERNETES_API, "kubectl");
-          String node = node(request, stage, firstServer(stage));
-          return run(
-              world.recorder(),
-              node,
-              "kubectl " + typed.line(),
-              () ->
-                  typed
-                      .files()
-                      .map(stage::commands)
-                      .orElse(stage.commands())
-                      .type("kubectl", node, typed.line(), StageCommands.TYPED_TIMEOUT_NANOS));
-        });
+    return world.enterAsync(stage -> {
+      stage.orchestrator().require(Capability.KUBERNETES_API, "kubectl");
+      String node = node(request, stage, firstServer(stage));
+      return run(
+          world.recorder(),
+          node,
+          "kubectl " + typed.line(),
+          () ->
+              typed
+                  .files()
+                  .map(stage::commands)
+                  .orElse(stage.commands())
+                  .type("kubectl", node, typed.line(), StageCommands.TYPED_TIMEOUT_NANOS));
+    });
   }
 
   /** Returns whether a path runs a tool such as etcdctl. */
@@ -284,17 +274,16 @@ public final class SimulationControlApi implements HttpHandler {
 
   private CompletableFuture<HttpResponse> tool(String program, HttpRequest request) {
     String line = request.body().strip().replaceFirst("^" + program + " ", "");
-    return world.enterAsync(
-        stage -> {
-          stage.orchestrator().require(Capability.ETCD_TOOLS, program);
-          String node = node(request, stage, firstServer(stage));
-          return run(
-              world.recorder(),
-              node,
-              program + " " + line,
-              TOOL_TIMEOUT_NANOS,
-              () -> stage.commands().type(program, node, line, TOOL_TIMEOUT_NANOS));
-        });
+    return world.enterAsync(stage -> {
+      stage.orchestrator().require(Capability.ETCD_TOOLS, program);
+      String node = node(request, stage, firstServer(stage));
+      return run(
+          world.recorder(),
+          node,
+          program + " " + line,
+          TOOL_TIMEOUT_NANOS,
+          () -> stage.commands().type(program, node, line, TOOL_TIMEOUT_NANOS));
+    });
   }
 
   /** Returns the machine for a command that names none. */
@@ -332,12 +321,11 @@ public final class SimulationControlApi implements HttpHandler {
     try {
       CompletableFuture<Printed> result = start.get();
       world.demand(result::isDone, timeoutNanos);
-      return result.thenApply(
-          printed -> {
-            ended.accept(
-                new CommandClient.Result(printed.exitCode(), printed.stdout(), printed.stderr()));
-            return CommandResponse.of(printed);
-          });
+      return result.thenApply(printed -> {
+        ended.accept(
+            new CommandClient.Result(printed.exitCode(), printed.stdout(), printed.stderr()));
+        return CommandResponse.of(printed);
+      });
     } catch (IllegalArgumentException unparsable) {
       ended.accept(new CommandClient.Result(1, "", unparsable.getMessage()));
       throw unparsable;

@@ -66,17 +66,16 @@ public final class TerminalRoutes {
     world.demand(
         () -> line.result().isDone() || line.edit().isPresent(), ClusterTerminal.TIMEOUT_NANOS);
     return line.result()
-        .thenApply(
-            ended -> {
-              String now = both.isPresent() ? node : line.currentNode();
-              JsonObject response =
-                  result(ended.exitCode(), ended.stdout(), ended.stderr(), now)
-                      .put("plain", line.isPlain());
-              if (!ended.stdout().isEmpty() && !ended.stderr().isEmpty()) {
-                response.put("parts", parts(line, Integer.MAX_VALUE));
-              }
-              return observer.withOutcome(line, text, json(screen(line, response)));
-            });
+        .thenApply(ended -> {
+          String now = both.isPresent() ? node : line.currentNode();
+          JsonObject response =
+              result(ended.exitCode(), ended.stdout(), ended.stderr(), now)
+                  .put("plain", line.isPlain());
+          if (!ended.stdout().isEmpty() && !ended.stderr().isEmpty()) {
+            response.put("parts", parts(line, Integer.MAX_VALUE));
+          }
+          return observer.withOutcome(line, text, json(screen(line, response)));
+        });
   }
 
   private Optional<LessonStages> bothStages() {
@@ -147,20 +146,15 @@ public final class TerminalRoutes {
       return world.enter(stage -> json(names(stage, request)));
     }
     String id = request.parameter("id").get();
-    return world.enter(
-        own ->
-            json(
-                Stream.concat(Stream.of(own), bothStages().flatMap(LessonStages::swarm).stream())
-                    .flatMap(stage -> stage.commands().terminal().running(id).stream())
-                    .filter(
-                        line ->
-                            !request
-                                .parameter("after")
-                                .orElse("")
-                                .equals(Long.toString(line.changes())))
-                    .findFirst()
-                    .map(TerminalRoutes::progress)
-                    .orElseGet(JsonObject::new)));
+    return world.enter(own ->
+        json(
+            Stream.concat(Stream.of(own), bothStages().flatMap(LessonStages::swarm).stream())
+                .flatMap(stage -> stage.commands().terminal().running(id).stream())
+                .filter(line ->
+                    !request.parameter("after").orElse("").equals(Long.toString(line.changes())))
+                .findFirst()
+                .map(TerminalRoutes::progress)
+                .orElseGet(JsonObject::new)));
   }
 
   private static JsonObject names(SimStage stage, HttpRequest request) {
@@ -179,11 +173,10 @@ public final class TerminalRoutes {
             .put("changes", line.changes())
             .put("parts", parts(line, MAX_SHOWN_CHARACTERS));
     line.edit()
-        .ifPresent(
-            edit ->
-                progress.put(
-                    "edit",
-                    new JsonObject().put("name", edit.name()).put("text", edit.text()).build()));
+        .ifPresent(edit ->
+            progress.put(
+                "edit",
+                new JsonObject().put("name", edit.name()).put("text", edit.text()).build()));
     return screen(line, progress);
   }
 

@@ -199,15 +199,14 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     var unused =
         context
             .writeAndFlush(message)
-            .addListener(
-                written -> {
-                  release.run();
-                  if (!framing.keepAlive()) {
-                    var ignored = context.close();
-                  } else if (written.isSuccess()) {
-                    responseWritten(context);
-                  }
-                });
+            .addListener(written -> {
+              release.run();
+              if (!framing.keepAlive()) {
+                var ignored = context.close();
+              } else if (written.isSuccess()) {
+                responseWritten(context);
+              }
+            });
   }
 
   /** Sorts headers by name, as Go does. */

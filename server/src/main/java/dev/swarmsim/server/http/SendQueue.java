@@ -112,11 +112,10 @@ final class SendQueue {
       try {
         channel
             .eventLoop()
-            .execute(
-                () -> {
-                  scheduled.set(false);
-                  send();
-                });
+            .execute(() -> {
+              scheduled.set(false);
+              send();
+            });
       } catch (RejectedExecutionException serverClosed) {
         ended.set(true);
       }
@@ -134,12 +133,11 @@ final class SendQueue {
       if (writing) {
         Runnable release = budget.hold(channel, write, bytes);
         var unused =
-            write.addListener(
-                written -> {
-                  release.run();
-                  writing = false;
-                  send();
-                });
+            write.addListener(written -> {
+              release.run();
+              writing = false;
+              send();
+            });
       }
     }
   }

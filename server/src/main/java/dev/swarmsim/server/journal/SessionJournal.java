@@ -259,11 +259,10 @@ public final class SessionJournal implements StoredJournal {
   @Override
   public void end(LiveWorld world) {
     world
-        .enter(
-            stage -> {
-              end(stage);
-              return true;
-            })
+        .enter(stage -> {
+          end(stage);
+          return true;
+        })
         .exceptionally(failed -> false)
         .completeOnTimeout(false, 1, TimeUnit.SECONDS)
         .join();

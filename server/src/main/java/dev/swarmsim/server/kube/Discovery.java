@@ -175,11 +175,10 @@ final class Discovery {
           Tree.of(
               "paths",
               served.stream()
-                  .map(
-                      one ->
-                          Tree.of(
-                              one.root().substring(1),
-                              Tree.of("serverRelativeURL", OPEN_API + one.root())))
+                  .map(one ->
+                      Tree.of(
+                          one.root().substring(1),
+                          Tree.of("serverRelativeURL", OPEN_API + one.root())))
                   .reduce(Tree.EMPTY, Tree::putAll));
       default ->
           at(path).isEmpty()
@@ -284,20 +283,19 @@ final class Discovery {
                       "kind",
                       one.kind())));
       one.subresources()
-          .forEach(
-              part ->
-                  rows.add(
-                      bodyKind(one, part)
-                          .putAll(
-                              Tree.of(
-                                  "name",
-                                  one.plural() + "/" + part,
-                                  "singularName",
-                                  "",
-                                  "namespaced",
-                                  one.namespaced(),
-                                  "verbs",
-                                  verbs(part)))));
+          .forEach(part ->
+              rows.add(
+                  bodyKind(one, part)
+                      .putAll(
+                          Tree.of(
+                              "name",
+                              one.plural() + "/" + part,
+                              "singularName",
+                              "",
+                              "namespaced",
+                              one.namespaced(),
+                              "verbs",
+                              verbs(part)))));
     }
     return typed("APIResourceList")
         .put("groupVersion", resources.getFirst().apiVersion())
@@ -311,15 +309,14 @@ final class Discovery {
         Tree.of("name", group),
         "versions",
         versions(group).stream()
-            .map(
-                resources ->
-                    Tree.of(
-                        "version",
-                        resources.getFirst().version(),
-                        "freshness",
-                        "Current",
-                        "resources",
-                        resources.stream().map(Discovery::aggregated).toList()))
+            .map(resources ->
+                Tree.of(
+                    "version",
+                    resources.getFirst().version(),
+                    "freshness",
+                    "Current",
+                    "resources",
+                    resources.stream().map(Discovery::aggregated).toList()))
             .toList());
   }
 
@@ -338,15 +335,14 @@ final class Discovery {
                 own.put("kind", resource.kind()),
                 "subresources",
                 resource.subresources().stream()
-                    .map(
-                        part ->
-                            Tree.of(
-                                "subresource",
-                                part,
-                                "responseKind",
-                                own.putAll(bodyKind(resource, part)),
-                                "verbs",
-                                verbs(part)))
+                    .map(part ->
+                        Tree.of(
+                            "subresource",
+                            part,
+                            "responseKind",
+                            own.putAll(bodyKind(resource, part)),
+                            "verbs",
+                            verbs(part)))
                     .toList()));
   }
 }

@@ -62,25 +62,23 @@ public final class KubeApi implements HttpHandler {
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest http) {
     return world
-        .enterAsync(
-            stage -> {
-              var response = new CompletableFuture<HttpResponse>();
-              Runnable hangUp = () -> response.complete(HttpResponse.hangUp());
-              KubeSoftware cluster = KubeCluster.of(stage.cluster()).software();
-              cluster
-                  .node(node)
-                  .apiServer()
-                  .filter(process -> cluster.reachesApi(PacketFilters.OUTSIDE, node))
-                  .ifPresentOrElse(
-                      process -> {
-                        CompletableFuture<?> unused = response.thenRun(process.onExit(hangUp));
-                        process.serve(
-                            server ->
-                                guarded(response, () -> route(process, server, http, response)));
-                      },
-                      hangUp);
-              return response;
-            })
+        .enterAsync(stage -> {
+          var response = new CompletableFuture<HttpResponse>();
+          Runnable hangUp = () -> response.complete(HttpResponse.hangUp());
+          KubeSoftware cluster = KubeCluster.of(stage.cluster()).software();
+          cluster
+              .node(node)
+              .apiServer()
+              .filter(process -> cluster.reachesApi(PacketFilters.OUTSIDE, node))
+              .ifPresentOrElse(
+                  process -> {
+                    CompletableFuture<?> unused = response.thenRun(process.onExit(hangUp));
+                    process.serve(
+                        server -> guarded(response, () -> route(process, server, http, response)));
+                  },
+                  hangUp);
+          return response;
+        })
         .exceptionally(
             failure -> internalError(Objects.requireNonNullElse(failure.getCause(), failure)));
   }
@@ -251,12 +249,11 @@ public final class KubeApi implements HttpHandler {
         http.parameter("timeout")
             .map(KubeApi::timeoutNanos)
             .filter(nanos -> nanos > 0)
-            .ifPresent(
-                nanos -> {
-                  Runnable cancel =
-                      process.timers().after(nanos, () -> respond.accept(ApiServer.timeout()));
-                  CompletableFuture<?> unused = response.thenRun(cancel);
-                });
+            .ifPresent(nanos -> {
+              Runnable cancel =
+                  process.timers().after(nanos, () -> respond.accept(ApiServer.timeout()));
+              CompletableFuture<?> unused = response.thenRun(cancel);
+            });
         server.handle(request, respond);
       }
     }

@@ -152,11 +152,10 @@ public final class KubeApiObserver implements ApiObserver {
     List<Tree> stored =
         Stream.of(ApiKind.values())
             .filter(kind -> !ROUTINE.contains(kind))
-            .flatMap(
-                kind ->
-                    cache.all(kind).stream()
-                        .filter(object -> !isDerived(kind, object, cache))
-                        .map(object -> kind == ApiKind.CUSTOM ? object : kind.typed(object)))
+            .flatMap(kind ->
+                cache.all(kind).stream()
+                    .filter(object -> !isDerived(kind, object, cache))
+                    .map(object -> kind == ApiKind.CUSTOM ? object : kind.typed(object)))
             .toList();
     if (!stored.equals(lastStored)) {
       lastStored = stored;
@@ -185,9 +184,8 @@ public final class KubeApiObserver implements ApiObserver {
         all.add(ObservedObject.of(name(object), Json.parse(json), ids));
       }
     }
-    releases.forEach(
-        (name, labels) ->
-            all.add(ObservedObject.of(name, Map.of("status", labels.value("status")), ids)));
+    releases.forEach((name, labels) ->
+        all.add(ObservedObject.of(name, Map.of("status", labels.value("status")), ids)));
     return all;
   }
 
@@ -234,19 +232,18 @@ public final class KubeApiObserver implements ApiObserver {
     Tree rest =
         builtIn
             .map(kind -> withoutChoices(kind, object))
-            .orElseGet(
-                () ->
-                    object.edit(
-                        "status",
-                        status ->
-                            withLag(status, object)
-                                .put(
-                                    "conditions",
-                                    status.trees("conditions").isEmpty()
-                                        ? status.get("conditions")
-                                        : status.trees("conditions").stream()
-                                            .map(one -> withLag(one, object))
-                                            .toList())));
+            .orElseGet(() ->
+                object.edit(
+                    "status",
+                    status ->
+                        withLag(status, object)
+                            .put(
+                                "conditions",
+                                status.trees("conditions").isEmpty()
+                                    ? status.get("conditions")
+                                    : status.trees("conditions").stream()
+                                        .map(one -> withLag(one, object))
+                                        .toList())));
     for (String path : INCIDENTAL) {
       rest = rest.without(path);
     }
@@ -286,11 +283,10 @@ public final class KubeApiObserver implements ApiObserver {
           rest.edit(
               "data",
               data ->
-                  data.mapValues(
-                      (key, value) ->
-                          new String(
-                              Base64.getMimeDecoder().decode(data.value(key)),
-                              StandardCharsets.ISO_8859_1)));
+                  data.mapValues((key, value) ->
+                      new String(
+                          Base64.getMimeDecoder().decode(data.value(key)),
+                          StandardCharsets.ISO_8859_1)));
       default -> rest;
     };
   }
@@ -327,11 +323,10 @@ public final class KubeApiObserver implements ApiObserver {
   @Override
   public boolean isWorking() {
     return cache.all(ApiKind.POD).stream()
-        .anyMatch(
-            pod ->
-                pod.isDeleting()
-                    || (!pod.text("status.phase").matches("Succeeded|Failed")
-                        && (ApiKind.JOB.controls(pod) || !Conditions.holds(pod, "Ready"))));
+        .anyMatch(pod ->
+            pod.isDeleting()
+                || (!pod.text("status.phase").matches("Succeeded|Failed")
+                    && (ApiKind.JOB.controls(pod) || !Conditions.holds(pod, "Ready"))));
   }
 
   @Override

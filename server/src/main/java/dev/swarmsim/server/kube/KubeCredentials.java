@@ -81,10 +81,8 @@ public record KubeCredentials(HttpHandler next) implements HttpHandler {
     ObjectCache objects = KubeCluster.of(stage.cluster()).software().objects();
     return objects
         .find(ApiKind.SERVICE_ACCOUNT, name.contains("/") ? name : "default/" + name)
-        .flatMap(
-            found ->
-                claims(
-                    Tokens.boundTo(ApiKind.SERVICE_ACCOUNT.typed(found), found.name(), List.of())))
+        .flatMap(found ->
+            claims(Tokens.boundTo(ApiKind.SERVICE_ACCOUNT.typed(found), found.name(), List.of())))
         .map(claims -> http -> withClaims(http, claims));
   }
 

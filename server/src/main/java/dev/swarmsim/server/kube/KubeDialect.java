@@ -28,11 +28,10 @@ public final class KubeDialect implements ApiDialect {
               .isEmpty();
       case List<?> operations ->
           operations.stream()
-              .anyMatch(
-                  one ->
-                      one instanceof Tree operation
-                          && operation.text("path").equals("/metadata/resourceVersion")
-                          && operation.text("op").matches("add|replace|test"));
+              .anyMatch(one ->
+                  one instanceof Tree operation
+                      && operation.text("path").equals("/metadata/resourceVersion")
+                      && operation.text("op").matches("add|replace|test"));
       default -> false;
     };
   }

@@ -200,10 +200,9 @@ public final class KubeTranslator {
         name,
         objects().all(kind).stream()
             .filter(one -> one.namespace().isEmpty() || one.namespace().equals(namespace))
-            .filter(
-                one ->
-                    kind != ApiKind.CUSTOM
-                        || ApiKind.qualifiedKind(one).equals(ApiKind.qualifiedKind(type))));
+            .filter(one ->
+                kind != ApiKind.CUSTOM
+                    || ApiKind.qualifiedKind(one).equals(ApiKind.qualifiedKind(type))));
   }
 
   /**
@@ -228,11 +227,10 @@ public final class KubeTranslator {
   private Object rebased(HttpRequest http, ResourcePath path, Object body, Tree target) {
     if (body instanceof List<?> operations) {
       return operations.stream()
-          .filter(
-              one ->
-                  !(one instanceof Tree operation
-                      && (operation.text("op").equals("test")
-                          || operation.text("path").equals("/metadata/resourceVersion"))))
+          .filter(one ->
+              !(one instanceof Tree operation
+                  && (operation.text("op").equals("test")
+                      || operation.text("path").equals("/metadata/resourceVersion"))))
           .toList();
     }
     if (!(body instanceof Tree given) || target.isEmpty()) {
@@ -282,29 +280,25 @@ public final class KubeTranslator {
             reference.text("name"))
         .stream()
         .findFirst()
-        .ifPresent(
-            object -> {
-              bindName(reference.text("name"), object);
-              names.bindUid(reference.text("uid"), object);
-            });
+        .ifPresent(object -> {
+          bindName(reference.text("name"), object);
+          names.bindUid(reference.text("uid"), object);
+        });
   }
 
   /** Replaces the generated names of pods and replica sets in a command or a step. */
   public String translate(String text) {
     return WORD.matcher(text)
-        .replaceAll(
-            found -> {
-              String word = found.group();
-              if (GeneratedNames.looksGenerated(word)) {
-                Stream<Tree> all =
-                    Stream.of(ApiKind.POD, ApiKind.REPLICA_SET)
-                        .flatMap(kind -> objects().all(kind).stream());
-                names.candidates(word, all).stream()
-                    .findFirst()
-                    .ifPresent(one -> bindName(word, one));
-              }
-              return names.known(word);
-            });
+        .replaceAll(found -> {
+          String word = found.group();
+          if (GeneratedNames.looksGenerated(word)) {
+            Stream<Tree> all =
+                Stream.of(ApiKind.POD, ApiKind.REPLICA_SET)
+                    .flatMap(kind -> objects().all(kind).stream());
+            names.candidates(word, all).stream().findFirst().ifPresent(one -> bindName(word, one));
+          }
+          return names.known(word);
+        });
   }
 
   /**
@@ -314,19 +308,17 @@ public final class KubeTranslator {
    */
   public List<HttpRequest> evictions(HttpRequest list) {
     return path(list).stream()
-        .flatMap(
-            path ->
-                objects().matching(ObjectFilter.of(RequestBodies.read(list, path, ApiKind.POD))))
+        .flatMap(path ->
+            objects().matching(ObjectFilter.of(RequestBodies.read(list, path, ApiKind.POD))))
         .filter(pod -> !pod.isDeleting())
         .filter(pod -> !Owners.controller(pod).isEmpty() && !ApiKind.DAEMON_SET.controls(pod))
-        .map(
-            pod ->
-                new HttpRequest(
-                    "POST",
-                    "/api/v1/namespaces/%s/pods/%s/eviction".formatted(pod.namespace(), pod.name()),
-                    Map.of(),
-                    Map.of(KubeCredentials.ACKNOWLEDGED, "true"),
-                    "{}"))
+        .map(pod ->
+            new HttpRequest(
+                "POST",
+                "/api/v1/namespaces/%s/pods/%s/eviction".formatted(pod.namespace(), pod.name()),
+                Map.of(),
+                Map.of(KubeCredentials.ACKNOWLEDGED, "true"),
+                "{}"))
         .toList();
   }
 
@@ -339,26 +331,23 @@ public final class KubeTranslator {
     return objects().all(ApiKind.NAMESPACE).stream()
         .filter(namespace -> namespace.labels().get(PodSecurity.ENFORCE) != null)
         .map(Tree::name)
-        .filter(
-            name ->
-                ApiKind.BUILT_IN.stream()
-                    .filter(kind -> kind != ApiKind.POD)
-                    .flatMap(kind -> objects().in(kind, name).stream().map(kind::podTemplate))
-                    .anyMatch(
-                        template ->
-                            !template.isEmpty() && security.rejection(name, template).isPresent()))
-        .map(
-            name ->
-                new HttpRequest(
-                    "PATCH",
-                    "/api/v1/namespaces/" + name,
-                    Map.of(),
-                    Map.of(
-                        KubeCredentials.ACKNOWLEDGED,
-                        "true",
-                        "content-type",
-                        "application/merge-patch+json"),
-                    Tree.EMPTY.withAnnotation(SimAnnotations.POD_SECURITY, "exempt").toString()))
+        .filter(name ->
+            ApiKind.BUILT_IN.stream()
+                .filter(kind -> kind != ApiKind.POD)
+                .flatMap(kind -> objects().in(kind, name).stream().map(kind::podTemplate))
+                .anyMatch(template ->
+                    !template.isEmpty() && security.rejection(name, template).isPresent()))
+        .map(name ->
+            new HttpRequest(
+                "PATCH",
+                "/api/v1/namespaces/" + name,
+                Map.of(),
+                Map.of(
+                    KubeCredentials.ACKNOWLEDGED,
+                    "true",
+                    "content-type",
+                    "application/merge-patch+json"),
+                Tree.EMPTY.withAnnotation(SimAnnotations.POD_SECURITY, "exempt").toString()))
         .toList();
   }
 

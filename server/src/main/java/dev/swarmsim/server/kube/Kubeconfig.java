@@ -31,14 +31,13 @@ public final class Kubeconfig {
     }
     var clusters = new StringBuilder();
     var contexts = new StringBuilder();
-    servers.forEach(
-        (node, url) -> {
-          clusters.append("- name: %s\n  cluster:\n    server: %s\n".formatted(node, secure(url)));
-          clusters.append(url.startsWith("http:") ? "    insecure-skip-tls-verify: true\n" : "");
-          contexts.append(
-              "- name: %s\n  context:\n    cluster: %1$s\n    namespace: default\n    user: %s\n"
-                  .formatted(node, USER));
-        });
+    servers.forEach((node, url) -> {
+      clusters.append("- name: %s\n  cluster:\n    server: %s\n".formatted(node, secure(url)));
+      clusters.append(url.startsWith("http:") ? "    insecure-skip-tls-verify: true\n" : "");
+      contexts.append(
+          "- name: %s\n  context:\n    cluster: %1$s\n    namespace: default\n    user: %s\n"
+              .formatted(node, USER));
+    });
     Files.writeString(
         file,
         "apiVersion: v1\nkind: Config\ncurrent-context: %s\nclusters:\n%scontexts:\n%susers:\n- name: %s\n  user:\n    token: %4$s\n"

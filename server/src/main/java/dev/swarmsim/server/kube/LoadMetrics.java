@@ -41,24 +41,22 @@ final class LoadMetrics {
             .matching(
                 ObjectFilter.of(RequestBodies.read(http, path, pods ? ApiKind.POD : ApiKind.NODE)))
             .filter(one -> pods ? PodUsage.isMeasured(one) : Conditions.holds(one, "Ready"))
-            .map(
-                one ->
-                    Tree.of(
-                        "kind",
-                        resource.kind(),
-                        "apiVersion",
-                        resource.apiVersion(),
-                        "metadata",
-                        one.tree("metadata")
-                            .mapValues(
-                                (key, value) ->
-                                    key.matches("name|namespace|labels") ? value : null),
-                        "timestamp",
-                        Times.format(nowNanos),
-                        "window",
-                        "15s",
-                        pods ? "containers" : "usage",
-                        pods ? containers(one) : sum(objects.podsOn(one.name()))))
+            .map(one ->
+                Tree.of(
+                    "kind",
+                    resource.kind(),
+                    "apiVersion",
+                    resource.apiVersion(),
+                    "metadata",
+                    one.tree("metadata")
+                        .mapValues(
+                            (key, value) -> key.matches("name|namespace|labels") ? value : null),
+                    "timestamp",
+                    Times.format(nowNanos),
+                    "window",
+                    "15s",
+                    pods ? "containers" : "usage",
+                    pods ? containers(one) : sum(objects.podsOn(one.name()))))
             .toList();
     return ResponseFormat.json(
         ApiResult.ok(
@@ -80,13 +78,12 @@ final class LoadMetrics {
   private List<Tree> containers(Tree pod) {
     List<Tree> all = pod.trees("spec.containers");
     return all.stream()
-        .map(
-            one ->
-                Tree.of(
-                    "name",
-                    one.text("name"),
-                    "usage",
-                    sum(one.equals(all.getFirst()) ? List.of(pod) : List.of())))
+        .map(one ->
+            Tree.of(
+                "name",
+                one.text("name"),
+                "usage",
+                sum(one.equals(all.getFirst()) ? List.of(pod) : List.of())))
         .toList();
   }
 

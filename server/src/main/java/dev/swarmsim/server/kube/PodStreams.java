@@ -151,25 +151,20 @@ final class PodStreams implements StreamProxy.Reader {
   private void connected(HttpResponse.BodyWriter client) {
     writer = Optional.of(client);
     Runnable cancel = process.onExit(client::end);
-    client.onClose(
-        () -> {
-          cancel.run();
-          process.serve(server -> handle.close());
-        });
-    client.onInput(
-        message -> {
-          // The byte 255 is no UTF-8, and arrives as the replacement character.
-          message
-              .filter(text -> text.startsWith("\0") || text.startsWith("\uFFFD"))
-              .ifPresent(
-                  text ->
-                      process.serve(
-                          server ->
-                              handle.input(
-                                  Optional.of(text.substring(1))
-                                      .filter(rest -> text.startsWith("\0")))));
-          return CompletableFuture.completedFuture(null);
-        });
+    client.onClose(() -> {
+      cancel.run();
+      process.serve(server -> handle.close());
+    });
+    client.onInput(message -> {
+      // The byte 255 is no UTF-8, and arrives as the replacement character.
+      message
+          .filter(text -> text.startsWith("\0") || text.startsWith("\uFFFD"))
+          .ifPresent(text ->
+              process.serve(server ->
+                  handle.input(
+                      Optional.of(text.substring(1)).filter(rest -> text.startsWith("\0")))));
+      return CompletableFuture.completedFuture(null);
+    });
     early.forEach(action -> action.accept(client));
   }
 

@@ -48,11 +48,10 @@ record PortForward(ApiServerProcess process, Tree pod) implements SpdyTunnel.Tar
   private void connected(HttpResponse.BodyWriter client) {
     var tunnel = new SpdyTunnel(client, this);
     client.onClose(process.onExit(client::end));
-    client.onInput(
-        input -> {
-          process.serve(server -> input.ifPresentOrElse(tunnel::received, client::end));
-          return CompletableFuture.completedFuture(null);
-        });
+    client.onInput(input -> {
+      process.serve(server -> input.ifPresentOrElse(tunnel::received, client::end));
+      return CompletableFuture.completedFuture(null);
+    });
   }
 
   @Override

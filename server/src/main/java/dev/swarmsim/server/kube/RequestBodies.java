@@ -122,15 +122,13 @@ final class RequestBodies {
   /** Returns a parameter that is a number of 0 or more. */
   static Optional<Long> number(HttpRequest http, String name) {
     return http.parameter(name)
-        .map(
-            text -> {
-              if (!text.matches("[0-9]{1,15}")) {
-                throw ApiError.badRequest(
-                    "%s: Invalid value: \"%s\": must be a number of 0 or more"
-                        .formatted(name, text));
-              }
-              return Long.parseLong(text);
-            });
+        .map(text -> {
+          if (!text.matches("[0-9]{1,15}")) {
+            throw ApiError.badRequest(
+                "%s: Invalid value: \"%s\": must be a number of 0 or more".formatted(name, text));
+          }
+          return Long.parseLong(text);
+        });
   }
 
   /** Returns the body as the values of a tree. */

@@ -75,12 +75,11 @@ final class ResponseFormat {
         warnings.stream()
             .distinct()
             .limit(MAX_WARNINGS)
-            .map(
-                text ->
-                    "299 - "
-                        + TreeJson.of(
-                            text.substring(0, Math.min(text.length(), maxChars))
-                                .replaceAll("[^ -~]", "?")))
+            .map(text ->
+                "299 - "
+                    + TreeJson.of(
+                        text.substring(0, Math.min(text.length(), maxChars))
+                            .replaceAll("[^ -~]", "?")))
             .collect(Collectors.joining(", "));
     return header.isEmpty() ? response : response.with(Map.of("Warning", header));
   }
@@ -123,17 +122,11 @@ final class ResponseFormat {
         "application/json",
         writer -> {
           writer.write(utf8(head(body.tree("metadata"))));
-          writer.writeAll(
-              () ->
-                  IntStream.range(0, items.size())
-                      .mapToObj(
-                          i ->
-                              utf8(
-                                  item(
-                                      items.get(i),
-                                      nowNanos,
-                                      new StringBuilder(i == 0 ? "" : ","))))
-                      .iterator());
+          writer.writeAll(() ->
+              IntStream.range(0, items.size())
+                  .mapToObj(
+                      i -> utf8(item(items.get(i), nowNanos, new StringBuilder(i == 0 ? "" : ","))))
+                  .iterator());
           writer.write(utf8("]}\n"));
           writer.end();
         });

@@ -57,22 +57,20 @@ final class WatchStream implements WatchCache.Subscriber {
           var stream = new WatchStream(process, format, lines, writer);
           writer.onClose(stream::release);
           stream.onEnd.add(process.onExit(stream::end));
-          process.serve(
-              server -> {
-                stream.onEnd.add(
-                    process
-                        .timers()
-                        .after(
-                            Times.seconds(seconds == 0 ? DEFAULT_SECONDS : seconds), stream::end));
-                stream.start(
-                    server.watchCache(),
-                    filter,
-                    after,
-                    http.parameter("sendInitialEvents").isPresent()
-                        ? http.flag("sendInitialEvents")
-                        : after == 0,
-                    http.flag("sendInitialEvents"));
-              });
+          process.serve(server -> {
+            stream.onEnd.add(
+                process
+                    .timers()
+                    .after(Times.seconds(seconds == 0 ? DEFAULT_SECONDS : seconds), stream::end));
+            stream.start(
+                server.watchCache(),
+                filter,
+                after,
+                http.parameter("sendInitialEvents").isPresent()
+                    ? http.flag("sendInitialEvents")
+                    : after == 0,
+                http.flag("sendInitialEvents"));
+          });
         };
     return ResponseFormat.withWarnings(response(http, source), format.warnings());
   }

@@ -32,14 +32,13 @@ public final class LessonMoves implements HttpHandler {
 
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
-    return world.enter(
-        stage ->
-            request.path().equals(LessonSessions.BEGIN)
-                ? begin(stage, request.body())
-                : world
-                    .lesson()
-                    .map(play -> move(play, request))
-                    .orElseGet(() -> HttpResponse.text(409, "this swarm has no lesson\n")));
+    return world.enter(stage ->
+        request.path().equals(LessonSessions.BEGIN)
+            ? begin(stage, request.body())
+            : world
+                .lesson()
+                .map(play -> move(play, request))
+                .orElseGet(() -> HttpResponse.text(409, "this swarm has no lesson\n")));
   }
 
   private HttpResponse begin(SimStage stage, String source) {

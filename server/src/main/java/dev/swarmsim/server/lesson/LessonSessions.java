@@ -97,14 +97,11 @@ public final class LessonSessions {
     LiveWorld live = world.live();
     return switch (request.method() + " " + request.path()) {
       case "GET /lesson" ->
-          live.enter(
-              stage ->
-                  HttpResponse.json(
-                      200,
-                      Json.compact(
-                          live.lesson()
-                              .map(play -> LessonJson.of(play).build())
-                              .orElse(Map.of()))));
+          live.enter(stage ->
+              HttpResponse.json(
+                  200,
+                  Json.compact(
+                      live.lesson().map(play -> LessonJson.of(play).build()).orElse(Map.of()))));
       case "POST /lesson/skip" ->
           advanceWhile(live, play -> play.phase() == LessonPlay.Phase.RUNNING)
               .thenApply(done -> HttpResponse.text(200, "ok\n"));
@@ -121,33 +118,27 @@ public final class LessonSessions {
       Branches branches, Branches.Branch branch, Rewind.To to) {
     LiveWorld live = branch.world().live();
     return live.enter(stage -> live.lesson().flatMap(play -> play.rewind(to)))
-        .thenCompose(
-            found ->
-                found
-                    .map(
-                        point ->
-                            branches
-                                .rewind(branch, point.inputs(), point.atNanos())
-                                .thenApply(
-                                    now ->
-                                        HttpResponse.json(
-                                            200, Json.compact(DiagramFeed.json(now)))))
-                    .orElseGet(
-                        () ->
-                            CompletableFuture.completedFuture(
-                                HttpResponse.text(409, "there is nothing to go back to\n"))));
+        .thenCompose(found ->
+            found
+                .map(point ->
+                    branches
+                        .rewind(branch, point.inputs(), point.atNanos())
+                        .thenApply(
+                            now -> HttpResponse.json(200, Json.compact(DiagramFeed.json(now)))))
+                .orElseGet(() ->
+                    CompletableFuture.completedFuture(
+                        HttpResponse.text(409, "there is nothing to go back to\n"))));
   }
 
   /** Advances time while a test holds, but for no longer than one action may take. */
   private static CompletableFuture<Void> advanceWhile(LiveWorld live, Predicate<LessonPlay> test) {
-    return live.enter(
-        stage -> {
-          for (long nanos = 0;
-              nanos < LessonAction.MAX_NANOS && live.lesson().filter(test).isPresent();
-              nanos += SLICE_NANOS) {
-            live.skip(SLICE_NANOS).join();
-          }
-          return null;
-        });
+    return live.enter(stage -> {
+      for (long nanos = 0;
+          nanos < LessonAction.MAX_NANOS && live.lesson().filter(test).isPresent();
+          nanos += SLICE_NANOS) {
+        live.skip(SLICE_NANOS).join();
+      }
+      return null;
+    });
   }
 }

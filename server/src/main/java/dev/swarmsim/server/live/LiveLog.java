@@ -56,15 +56,14 @@ public final class LiveLog implements ClusterObserver {
   /** Returns the lines as JSON objects, oldest first. */
   public List<Map<String, Object>> lines() {
     return last.stream()
-        .map(
-            kept ->
-                new JsonObject()
-                    .put("number", kept.number())
-                    .put("nanos", kept.line().timeNanos() - originNanos)
-                    .put("kind", kept.line().kind().name().toLowerCase(Locale.ROOT))
-                    .put("node", kept.line().node())
-                    .put("text", kept.line().text())
-                    .build())
+        .map(kept ->
+            new JsonObject()
+                .put("number", kept.number())
+                .put("nanos", kept.line().timeNanos() - originNanos)
+                .put("kind", kept.line().kind().name().toLowerCase(Locale.ROOT))
+                .put("node", kept.line().node())
+                .put("text", kept.line().text())
+                .build())
         .toList();
   }
 }

@@ -53,16 +53,12 @@ public final class LiveTwin {
 
   private CompletableFuture<KubernetesComparison> comparisonAt(long nanos) {
     return world
-        .enter(
-            stage ->
-                Optional.of(advanced())
-                    .filter(one -> one.nowNanos() >= nanos)
-                    .map(Twin::comparison))
+        .enter(stage ->
+            Optional.of(advanced()).filter(one -> one.nowNanos() >= nanos).map(Twin::comparison))
 
         // Leaves the world's turn, so that its clients are served between two slices.
         .thenApplyAsync(done -> done, world.host()::runInBackground)
-        .thenCompose(
-            done ->
-                done.map(CompletableFuture::completedFuture).orElseGet(() -> comparisonAt(nanos)));
+        .thenCompose(done ->
+            done.map(CompletableFuture::completedFuture).orElseGet(() -> comparisonAt(nanos)));
   }
 }

@@ -245,11 +245,10 @@ public final class LiveWorld implements AutoCloseable {
    * @throws IllegalArgumentException if the speed is outside 0 to 10,000
    */
   public CompletableFuture<Void> speed(double speed) {
-    return enter(
-        world -> {
-          pacer.change(speed);
-          return null;
-        });
+    return enter(world -> {
+      pacer.change(speed);
+      return null;
+    });
   }
 
   /** Pauses virtual time. */
@@ -266,11 +265,10 @@ public final class LiveWorld implements AutoCloseable {
 
   /** Advances virtual time immediately, even while paused. */
   public CompletableFuture<Void> skip(long nanos) {
-    return enter(
-        world -> {
-          loop.jumpTo(world.nowNanos() + nanos);
-          return null;
-        });
+    return enter(world -> {
+      loop.jumpTo(world.nowNanos() + nanos);
+      return null;
+    });
   }
 
   /**
@@ -279,13 +277,12 @@ public final class LiveWorld implements AutoCloseable {
    * @return the new virtual time in nanoseconds
    */
   public CompletableFuture<Long> skipToNext() {
-    return enter(
-        world -> {
-          if (world.nextNanos() != Long.MAX_VALUE) {
-            loop.jumpTo(world.nextNanos());
-          }
-          return world.nowNanos();
-        });
+    return enter(world -> {
+      if (world.nextNanos() != Long.MAX_VALUE) {
+        loop.jumpTo(world.nextNanos());
+      }
+      return world.nowNanos();
+    });
   }
 
   /**
@@ -294,16 +291,15 @@ public final class LiveWorld implements AutoCloseable {
    * @return false if there was none within 60 virtual seconds
    */
   public CompletableFuture<Boolean> skipToChange() {
-    return enter(
-        world -> {
-          long lines = recorder().lines();
-          long limit = world.nowNanos() + MAX_QUIET_NANOS;
-          while (recorder().lines() == lines && world.nowNanos() < limit && loop.isRunning()) {
-            loop.runEvents(Math.min(limit, world.nextNanos()));
-          }
-          loop.jumpTo(world.nowNanos());
-          return recorder().lines() > lines;
-        });
+    return enter(world -> {
+      long lines = recorder().lines();
+      long limit = world.nowNanos() + MAX_QUIET_NANOS;
+      while (recorder().lines() == lines && world.nowNanos() < limit && loop.isRunning()) {
+        loop.runEvents(Math.min(limit, world.nextNanos()));
+      }
+      loop.jumpTo(world.nowNanos());
+      return recorder().lines() > lines;
+    });
   }
 
   /**

@@ -95,22 +95,20 @@ final class WorldLoop {
       future.completeExceptionally(new IllegalStateException("the session has ended"));
       return future;
     }
-    post(
-        () -> {
-          // Run due events first, so that a replay can insert the task at the same position.
-          // The clock rests between turns, so it is moved up to the next event.
-          runEvents(Math.max(stage.nowNanos(), Math.min(pacer.dueNanos(), stage.nextNanos())));
-          CompletableFuture<?> unused =
-              execute(task)
-                  .whenComplete(
-                      (result, error) -> {
-                        if (error == null) {
-                          future.complete(result);
-                        } else {
-                          future.completeExceptionally(error);
-                        }
-                      });
-        });
+    post(() -> {
+      // Run due events first, so that a replay can insert the task at the same position.
+      // The clock rests between turns, so it is moved up to the next event.
+      runEvents(Math.max(stage.nowNanos(), Math.min(pacer.dueNanos(), stage.nextNanos())));
+      CompletableFuture<?> unused =
+          execute(task)
+              .whenComplete((result, error) -> {
+                if (error == null) {
+                  future.complete(result);
+                } else {
+                  future.completeExceptionally(error);
+                }
+              });
+    });
     return future;
   }
 

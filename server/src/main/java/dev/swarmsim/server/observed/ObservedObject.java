@@ -50,9 +50,8 @@ public record ObservedObject(ObjectName name, SortedMap<String, String> fields) 
     switch (json) {
       case null -> {}
       case Map<?, ?> map ->
-          map.forEach(
-              (key, value) ->
-                  flatten(path + (path.isEmpty() ? "" : ".") + key, value, plain, fields));
+          map.forEach((key, value) ->
+              flatten(path + (path.isEmpty() ? "" : ".") + key, value, plain, fields));
       case List<?> list -> {
         List<String> keys = keys(list);
         for (int i = 0; i < list.size(); i++) {
@@ -68,11 +67,10 @@ public record ObservedObject(ObjectName name, SortedMap<String, String> fields) 
     for (String key : items.size() > 1 ? ITEM_KEYS : List.<String>of()) {
       List<String> values =
           items.stream()
-              .flatMap(
-                  item ->
-                      item instanceof Map<?, ?> map && map.get(key) instanceof String text
-                          ? Stream.of(text)
-                          : Stream.empty())
+              .flatMap(item ->
+                  item instanceof Map<?, ?> map && map.get(key) instanceof String text
+                      ? Stream.of(text)
+                      : Stream.empty())
               .distinct()
               .toList();
       if (values.size() == items.size()) {

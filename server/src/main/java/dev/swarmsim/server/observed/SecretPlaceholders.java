@@ -105,16 +105,14 @@ final class SecretPlaceholders {
             .map(found -> Integer.valueOf(found.group(1)))
             .collect(Collectors.toSet());
     var placeholders = new LinkedHashMap<String, String>();
-    numbers.forEach(
-        (named, number) -> {
-          String value = named.value();
-          boolean isPrivate =
-              passwords.contains(value)
-                  || (used.contains(number) && !COMMON.matcher(value).matches());
-          if (isPrivate && !value.isBlank() && !value.matches("hidden-\\d+")) {
-            placeholders.put(value.strip(), "hidden-" + number);
-          }
-        });
+    numbers.forEach((named, number) -> {
+      String value = named.value();
+      boolean isPrivate =
+          passwords.contains(value) || (used.contains(number) && !COMMON.matcher(value).matches());
+      if (isPrivate && !value.isBlank() && !value.matches("hidden-\\d+")) {
+        placeholders.put(value.strip(), "hidden-" + number);
+      }
+    });
     return placeholders;
   }
 

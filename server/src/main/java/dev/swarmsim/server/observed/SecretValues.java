@@ -79,9 +79,8 @@ public final class SecretValues {
     DOCUMENT
         .matcher(script)
         .results()
-        .forEach(
-            found ->
-                SecretDocument.hideAny(placeholders, found.group(found.group(1) == null ? 3 : 1)));
+        .forEach(found ->
+            SecretDocument.hideAny(placeholders, found.group(found.group(1) == null ? 3 : 1)));
     // The shell computes a value that begins with a dollar sign, and a password ends with its word.
     placeholders.inText(
         script.replaceAll("[= ]\"?[$`]\\S*", "").replaceAll("(?m)^(?=[\\w.-]+=)", "; "));
@@ -153,9 +152,8 @@ public final class SecretValues {
         }
       }
     }
-    files.replaceAll(
-        (path, text) ->
-            documents.containsKey(path) ? documents.get(path) : hideOtherFile(path, text));
+    files.replaceAll((path, text) ->
+        documents.containsKey(path) ? documents.get(path) : hideOtherFile(path, text));
   }
 
   private static boolean isDocument(FlaggedWord word, String path) {

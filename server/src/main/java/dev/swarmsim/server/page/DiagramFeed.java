@@ -62,19 +62,15 @@ public final class DiagramFeed {
                         : live.recorder().changedAfter(after))
                     || seen.filter(known -> !known.equals(status(live))).isPresent(),
             Math.min(number(request, "wait"), MAX_WAIT_MILLIS))
-        .thenCompose(
-            changed ->
-                live.enter(
-                    stage ->
-                        (beside ? beside(world, after) : part(world, live.recorder(), after))
-                            .build()))
-        .exceptionally(
-            failure ->
-                Map.of(
-                    "failure",
-                    live.failure() == null
-                        ? "the session has ended"
-                        : String.valueOf(live.failure().getMessage())))
+        .thenCompose(changed ->
+            live.enter(stage ->
+                (beside ? beside(world, after) : part(world, live.recorder(), after)).build()))
+        .exceptionally(failure ->
+            Map.of(
+                "failure",
+                live.failure() == null
+                    ? "the session has ended"
+                    : String.valueOf(live.failure().getMessage())))
         .thenApply(part -> HttpResponse.json(200, Json.compact(part)));
   }
 
@@ -133,12 +129,11 @@ public final class DiagramFeed {
         .put(
             "breaches",
             live.violations().firstOfEach().values().stream()
-                .map(
-                    breach ->
-                        List.of(
-                            (breach.timeNanos() - world.cluster().beganNanos()) / 1_000,
-                            breach.check(),
-                            breach.text()))
+                .map(breach ->
+                    List.of(
+                        (breach.timeNanos() - world.cluster().beganNanos()) / 1_000,
+                        breach.check(),
+                        breach.text()))
                 .toList())
         .put("branches", branches.all().stream().map(DiagramFeed::json).toList());
   }

@@ -83,13 +83,12 @@ public final class LiveState {
             .put("moreNodes", Math.max(0, stage.names().size() - MAX_NODES))
             .put("cut", cut(links).stream().map(link -> List.of(link.from(), link.to())).toList())
             .put("story", world.log().lines());
-    store.ifPresent(
-        stored ->
-            state
-                .put("services", stored.workloads().stream().map(LiveState::workload).toList())
-                .put("moreServices", stored.moreWorkloads())
-                .put("tasks", stored.units().stream().map(this::unit).toList())
-                .put("moreTasks", stored.moreUnits()));
+    store.ifPresent(stored ->
+        state
+            .put("services", stored.workloads().stream().map(LiveState::workload).toList())
+            .put("moreServices", stored.moreWorkloads())
+            .put("tasks", stored.units().stream().map(this::unit).toList())
+            .put("moreTasks", stored.moreUnits()));
     return state;
   }
 
@@ -165,13 +164,12 @@ public final class LiveState {
 
   private List<Map<String, Object>> breaches() {
     return world.violations().first().stream()
-        .map(
-            breach ->
-                new JsonObject()
-                    .put("check", breach.check())
-                    .put("nanos", breach.timeNanos() - stage.beganNanos())
-                    .put("text", breach.text())
-                    .build())
+        .map(breach ->
+            new JsonObject()
+                .put("check", breach.check())
+                .put("nanos", breach.timeNanos() - stage.beganNanos())
+                .put("text", breach.text())
+                .build())
         .toList();
   }
 
@@ -189,9 +187,8 @@ public final class LiveState {
               .put("running", view.running());
       store
           .map(stored -> stored.nodes().get(view.name()))
-          .ifPresent(
-              entry ->
-                  node.put("status", entry.status()).put("availability", entry.availability()));
+          .ifPresent(entry ->
+              node.put("status", entry.status()).put("availability", entry.availability()));
       RaftPage raft = members.get(view.name());
       if (raft != null) {
         node.put("raft", raft(raft));

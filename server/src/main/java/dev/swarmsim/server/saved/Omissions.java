@@ -16,10 +16,9 @@ final class Omissions {
 
   List<String> notes() {
     var notes = new ArrayList<String>();
-    counts.forEach(
-        (what, count) ->
-            notes.add(
-                "left out: " + what + (count == 1 ? "" : " (" + Prose.count(count, "time") + ")")));
+    counts.forEach((what, count) ->
+        notes.add(
+            "left out: " + what + (count == 1 ? "" : " (" + Prose.count(count, "time") + ")")));
     return notes;
   }
 }

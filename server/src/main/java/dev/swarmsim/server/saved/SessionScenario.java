@@ -187,12 +187,11 @@ public final class SessionScenario implements Journal {
       // A run prints this text, and no comment.
       saved = saved.but().about(Prose.capitalized(UNTESTED) + ".").build();
     }
-    history.violation.ifPresent(
-        failure ->
-            notes.add(
-                "note: the check "
-                    + failure.check()
-                    + " has failed in the session, and a run ends at that failure"));
+    history.violation.ifPresent(failure ->
+        notes.add(
+            "note: the check "
+                + failure.check()
+                + " has failed in the session, and a run ends at that failure"));
     var head = new ArrayList<String>();
     if (history.leadNanos() > 0) {
       head.add(

@@ -80,12 +80,11 @@ final class StageHistory implements ClusterObserver {
     sample();
     stage.watchedBy(this);
     stage.commands().terminal().onLine(this::lineBegan);
-    stage.afterEachEvent(
-        () -> {
-          if ((stage.nextNanos() - bootNanos) / SAMPLE_NANOS > nowNanos() / SAMPLE_NANOS) {
-            sample();
-          }
-        });
+    stage.afterEachEvent(() -> {
+      if ((stage.nextNanos() - bootNanos) / SAMPLE_NANOS > nowNanos() / SAMPLE_NANOS) {
+        sample();
+      }
+    });
     stage
         .cluster()
         .infrastructure()

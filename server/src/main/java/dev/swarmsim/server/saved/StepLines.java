@@ -83,10 +83,9 @@ final class StepLines {
 
   private boolean conflicts(Map<String, String> read, String directory) {
     return read.entrySet().stream()
-        .anyMatch(
-            file ->
-                !file.getValue()
-                    .equals(files.getOrDefault(moved(file.getKey(), directory), file.getValue())));
+        .anyMatch(file ->
+            !file.getValue()
+                .equals(files.getOrDefault(moved(file.getKey(), directory), file.getValue())));
   }
 
   private static String moved(String path, String directory) {

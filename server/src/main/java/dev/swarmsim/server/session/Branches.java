@@ -152,10 +152,8 @@ public final class Branches {
     return parent
         .world()
         .live()
-        .enter(
-            stage ->
-                new BranchReplay(
-                    parent.world(), atNanos, Long.MAX_VALUE, BranchReplay.Purpose.BRANCH))
+        .enter(stage ->
+            new BranchReplay(parent.world(), atNanos, Long.MAX_VALUE, BranchReplay.Purpose.BRANCH))
         .thenApplyAsync(replay -> buildChild(parent, atNanos, replay::into), this::runInBackground);
   }
 
@@ -280,14 +278,13 @@ public final class Branches {
     SessionWorld world = factory.open(RunSettings.DEFAULT.watchedBy(journal.get()), journal.get());
     world
         .live()
-        .onClose(
-            () -> {
-              try {
-                journal.get().close();
-              } catch (IOException unwritable) {
-                // Nothing is lost: the journal has no buffer.
-              }
-            });
+        .onClose(() -> {
+          try {
+            journal.get().close();
+          } catch (IOException unwritable) {
+            // Nothing is lost: the journal has no buffer.
+          }
+        });
     return world;
   }
 

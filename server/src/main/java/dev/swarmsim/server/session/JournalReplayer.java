@@ -158,10 +158,8 @@ final class JournalReplayer {
         world
             .header()
             .kubernetes()
-            .map(
-                settings ->
-                    new KubeReplay(
-                        world, List.copyOf(exchanges.values()), comparison, this::ended));
+            .map(settings ->
+                new KubeReplay(world, List.copyOf(exchanges.values()), comparison, this::ended));
   }
 
   /**

@@ -82,10 +82,9 @@ final class KubeOutcomes {
       return Optional.empty();
     }
     return IntStream.rangeClosed(1, MAX_REVISION)
-        .mapToObj(
-            revision ->
-                "%s skipped rollback (current template already matches revision %d)\n"
-                    .formatted(workload.group(1), revision))
+        .mapToObj(revision ->
+            "%s skipped rollback (current template already matches revision %d)\n"
+                .formatted(workload.group(1), revision))
         .map(line -> CommandResponse.of(new Stage.Printed(0, line, "")))
         .filter(response -> isRecorded(recorded, response))
         .findFirst();
@@ -110,11 +109,10 @@ final class KubeOutcomes {
         || recorded
             .response()
             .filter(response -> response.digest().status() >= 400)
-            .filter(
-                response ->
-                    response.digest().status() < 500
-                        || (response.digest().status() != 504
-                            && recorded.tookLessThan(REJECTION_NANOS)))
+            .filter(response ->
+                response.digest().status() < 500
+                    || (response.digest().status() != 504
+                        && recorded.tookLessThan(REJECTION_NANOS)))
             .isPresent();
   }
 

@@ -61,11 +61,10 @@ public final class ObjectNames {
             Stream.of(request.path(), request.body()),
             request.query().values().stream().flatMap(List::stream))
         .filter(text -> text.length() >= 12)
-        .forEach(
-            text -> {
-              SECRET.matcher(text).results().forEach(match -> found.add(match.group()));
-              ID.matcher(text).results().forEach(match -> found.add(match.group()));
-            });
+        .forEach(text -> {
+          SECRET.matcher(text).results().forEach(match -> found.add(match.group()));
+          ID.matcher(text).results().forEach(match -> found.add(match.group()));
+        });
     return found;
   }
 
@@ -234,11 +233,10 @@ public final class ObjectNames {
               .filter(key -> !key.isEmpty());
       case "node" ->
           store()
-              .flatMap(
-                  objects ->
-                      objects.all(ObjectKind.NODE).stream()
-                          .filter(node -> hostname(node).equals(words[1]))
-                          .max(Comparator.comparingLong(one -> one.getMeta().getVersion())))
+              .flatMap(objects ->
+                  objects.all(ObjectKind.NODE).stream()
+                      .filter(node -> hostname(node).equals(words[1]))
+                      .max(Comparator.comparingLong(one -> one.getMeta().getVersion())))
               .map(Node::getId);
       case "task" -> task(words[1], Integer.parseInt(words[2])).map(Task::getId);
       case "container" ->
@@ -263,13 +261,11 @@ public final class ObjectNames {
   private Optional<Task> task(String serviceAndPlace, int number) {
     int dot = serviceAndPlace.lastIndexOf('.');
     return store()
-        .flatMap(
-            objects ->
-                objects
-                    .named(ObjectKind.SERVICE, serviceAndPlace.substring(0, dot))
-                    .map(
-                        service ->
-                            history(objects, service.getId(), serviceAndPlace.substring(dot + 1))))
+        .flatMap(objects ->
+            objects
+                .named(ObjectKind.SERVICE, serviceAndPlace.substring(0, dot))
+                .map(service ->
+                    history(objects, service.getId(), serviceAndPlace.substring(dot + 1))))
         .filter(history -> history.size() >= number)
         .map(history -> history.get(number - 1));
   }

@@ -120,12 +120,10 @@ public final class RecordedNames {
     } else if (value instanceof Map<?, ?> fields) {
       for (String kind : List.of("Secret", "Config")) {
         text(fields, kind + "ID")
-            .ifPresent(
-                id ->
-                    text(fields, kind + "Name")
-                        .ifPresent(
-                            name ->
-                                names.putIfAbsent(id, kind.toLowerCase(Locale.ROOT) + " " + name)));
+            .ifPresent(id ->
+                text(fields, kind + "Name")
+                    .ifPresent(
+                        name -> names.putIfAbsent(id, kind.toLowerCase(Locale.ROOT) + " " + name)));
       }
       text(fields, "Target")
           .filter(RecordedNames::isId)

@@ -39,18 +39,16 @@ public final class RecordingHandler implements HttpHandler {
   @Override
   public CompletableFuture<HttpResponse> handle(HttpRequest request) {
     return world
-        .enterAsync(
-            stage -> {
-              long number = journal.called(stage, name, request);
-              world.requestEntered(number);
-              CompletableFuture<HttpResponse> pending = delegate.handle(request);
-              world.demand(pending::isDone, MAX_RESPONSE_NANOS);
-              return pending.thenApply(
-                  response -> {
-                    journal.responded(number, stage, response);
-                    return streamed(number, request, response);
-                  });
-            })
+        .enterAsync(stage -> {
+          long number = journal.called(stage, name, request);
+          world.requestEntered(number);
+          CompletableFuture<HttpResponse> pending = delegate.handle(request);
+          world.demand(pending::isDone, MAX_RESPONSE_NANOS);
+          return pending.thenApply(response -> {
+            journal.responded(number, stage, response);
+            return streamed(number, request, response);
+          });
+        })
         // A failed or closed world rejects the task; let the handler format the error.
         .exceptionallyCompose(rejected -> delegate.handle(request));
   }
@@ -63,18 +61,17 @@ public final class RecordingHandler implements HttpHandler {
             pieces.headers(),
             writer -> {
               CompletableFuture<?> unused =
-                  world.enter(
-                      stage -> {
-                        journal.opened(number, stage);
-                        var recorded = new RecordingWriter(number, writer, world, journal);
-                        pieces.source().accept(recorded);
-                        if (!request.flag("watch")
-                            && !request.flag("follow")
-                            && !request.path().endsWith("/events")) {
-                          recorded.demandTime();
-                        }
-                        return null;
-                      });
+                  world.enter(stage -> {
+                    journal.opened(number, stage);
+                    var recorded = new RecordingWriter(number, writer, world, journal);
+                    pieces.source().accept(recorded);
+                    if (!request.flag("watch")
+                        && !request.flag("follow")
+                        && !request.path().endsWith("/events")) {
+                      recorded.demandTime();
+                    }
+                    return null;
+                  });
             })
         : response;
   }

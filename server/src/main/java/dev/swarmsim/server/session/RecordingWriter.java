@@ -41,13 +41,12 @@ final class RecordingWriter implements HttpResponse.BodyWriter {
   /** Called on the connection's thread. */
   private void closed() {
     CompletableFuture<?> unused =
-        world.enter(
-            stage -> {
-              journal.disconnected(number, stage, ended ? Optional.empty() : Optional.of(streamed));
-              disconnected = true;
-              closeListeners.forEach(Runnable::run);
-              return null;
-            });
+        world.enter(stage -> {
+          journal.disconnected(number, stage, ended ? Optional.empty() : Optional.of(streamed));
+          disconnected = true;
+          closeListeners.forEach(Runnable::run);
+          return null;
+        });
   }
 
   @Override
@@ -74,25 +73,22 @@ final class RecordingWriter implements HttpResponse.BodyWriter {
     }
     ended = true;
     CompletableFuture<?> unused =
-        world.enter(
-            stage -> {
-              journal.ended(number, stage, streamed);
-              return null;
-            });
+        world.enter(stage -> {
+          journal.ended(number, stage, streamed);
+          return null;
+        });
     delegate.end();
   }
 
   /** Treats client input like a request: it is written to the journal before it is handled. */
   @Override
   public void onInput(HttpResponse.InputListener listener) {
-    delegate.onInput(
-        text ->
-            world.enterAsync(
-                stage -> {
-                  journal.sent(number, stage, text);
-                  demandTime();
-                  return listener.receive(text).thenApply(used -> null);
-                }));
+    delegate.onInput(text ->
+        world.enterAsync(stage -> {
+          journal.sent(number, stage, text);
+          demandTime();
+          return listener.receive(text).thenApply(used -> null);
+        }));
   }
 
   @Override

@@ -57,13 +57,12 @@ public final class RegistryCredentials {
   private static String image(HttpRequest request) {
     return request
         .parameter("fromImage")
-        .or(
-            () ->
-                Stream.concat(
-                        IMAGE_IN_PATH.matcher(request.path()).results(),
-                        IMAGE_IN_SPEC.matcher(request.body()).results())
-                    .map(found -> found.group(1))
-                    .findFirst())
+        .or(() ->
+            Stream.concat(
+                    IMAGE_IN_PATH.matcher(request.path()).results(),
+                    IMAGE_IN_SPEC.matcher(request.body()).results())
+                .map(found -> found.group(1))
+                .findFirst())
         .orElse("");
   }
 
@@ -74,13 +73,12 @@ public final class RegistryCredentials {
   public static SortedMap<String, RegistryLogin> forBuild(HttpRequest request) {
     var logins = new TreeMap<String, RegistryLogin>();
     decode(request.header(CONFIG).orElse(""))
-        .forEach(
-            (server, json) -> {
-              RegistryAddress address = RegistryAddress.parse(server);
-              if (BUILD_REGISTRY.matcher(address.authority()).matches()) {
-                logins.put(address.authority(), login(address, fields(json)));
-              }
-            });
+        .forEach((server, json) -> {
+          RegistryAddress address = RegistryAddress.parse(server);
+          if (BUILD_REGISTRY.matcher(address.authority()).matches()) {
+            logins.put(address.authority(), login(address, fields(json)));
+          }
+        });
     return logins;
   }
 

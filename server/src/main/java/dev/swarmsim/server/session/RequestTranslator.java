@@ -60,10 +60,9 @@ final class RequestTranslator {
     Map<String, List<String>> query = new LinkedHashMap<>();
     request
         .query()
-        .forEach(
-            (name, values) ->
-                query.put(
-                    name, values.stream().map(value -> ObjectNames.replace(value, ids)).toList()));
+        .forEach((name, values) ->
+            query.put(
+                name, values.stream().map(value -> ObjectNames.replace(value, ids)).toList()));
     String path = ObjectNames.replace(request.path(), ids);
     Matcher update = UPDATE.matcher(path);
     if (exchange.succeeded() && update.matches()) {

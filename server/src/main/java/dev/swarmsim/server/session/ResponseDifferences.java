@@ -113,17 +113,16 @@ final class ResponseDifferences {
   /** Returns the differences, followed by the requests that got no response. */
   List<String> linesAtTheEnd(SimStage stage) {
     var all = new ArrayList<>(differences);
-    open.forEach(
-        (number, recorded) -> {
-          SessionLine.Response expected = recorded.response().orElseThrow();
-          all.add(
-              "%s\n  recorded:  %s %s\n  now:       no response by %s"
-                  .formatted(
-                      request(recorded, stage),
-                      VirtualTimes.clock(expected.atNanos() - stage.beganNanos()),
-                      expected.digest().text(),
-                      VirtualTimes.clock(stage.nowNanos() - stage.beganNanos())));
-        });
+    open.forEach((number, recorded) -> {
+      SessionLine.Response expected = recorded.response().orElseThrow();
+      all.add(
+          "%s\n  recorded:  %s %s\n  now:       no response by %s"
+              .formatted(
+                  request(recorded, stage),
+                  VirtualTimes.clock(expected.atNanos() - stage.beganNanos()),
+                  expected.digest().text(),
+                  VirtualTimes.clock(stage.nowNanos() - stage.beganNanos())));
+    });
     return all;
   }
 }

@@ -17,14 +17,13 @@ public final class SessionCopy {
   public static CompletableFuture<SessionCopy> of(SessionWorld world) {
     return world
         .live()
-        .enter(
-            stage ->
-                new SessionCopy(
-                    new BranchReplay(
-                        world,
-                        stage.nowNanos() - stage.beganNanos(),
-                        Long.MAX_VALUE,
-                        BranchReplay.Purpose.BRANCH)));
+        .enter(stage ->
+            new SessionCopy(
+                new BranchReplay(
+                    world,
+                    stage.nowNanos() - stage.beganNanos(),
+                    Long.MAX_VALUE,
+                    BranchReplay.Purpose.BRANCH)));
   }
 
   /**

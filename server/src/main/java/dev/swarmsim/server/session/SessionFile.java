@@ -40,11 +40,10 @@ public record SessionFile(
       }
     }
     return early.stream()
-        .filter(
-            line ->
-                !(line instanceof SessionLine.Call call
-                    && call.request().path().equals("/skip")
-                    && !responded.contains(call.number())))
+        .filter(line ->
+            !(line instanceof SessionLine.Call call
+                && call.request().path().equals("/skip")
+                && !responded.contains(call.number())))
         .toList();
   }
 

@@ -126,23 +126,19 @@ public final class SessionWorld {
    *     long
    */
   public CompletableFuture<Consumer<Journal>> replay() {
-    return live.enter(
-        now -> {
-          var replay =
-              new BranchReplay(
-                  this,
-                  now.nowNanos() - now.beganNanos(),
-                  Long.MAX_VALUE,
-                  BranchReplay.Purpose.SAVE);
-          return observer -> {
-            SessionWorld copy = reopen(RunSettings.DEFAULT, observer);
-            try {
-              replay.into(copy);
-            } finally {
-              copy.live().close();
-            }
-          };
-        });
+    return live.enter(now -> {
+      var replay =
+          new BranchReplay(
+              this, now.nowNanos() - now.beganNanos(), Long.MAX_VALUE, BranchReplay.Purpose.SAVE);
+      return observer -> {
+        SessionWorld copy = reopen(RunSettings.DEFAULT, observer);
+        try {
+          replay.into(copy);
+        } finally {
+          copy.live().close();
+        }
+      };
+    });
   }
 
   /** Returns whether a request has done more than move the clock. Call it on the world's thread. */

@@ -121,11 +121,10 @@ public final class SwarmApiObserver implements ApiObserver {
   private String named(String kind, String nameOrId) {
     // The docker command shortens an id to 12 characters.
     return ids().entrySet().stream()
-        .filter(
-            known ->
-                nameOrId.length() >= 12
-                    && known.getKey().startsWith(nameOrId)
-                    && known.getValue().kind().equals(kind))
+        .filter(known ->
+            nameOrId.length() >= 12
+                && known.getKey().startsWith(nameOrId)
+                && known.getValue().kind().equals(kind))
         .map(known -> known.getValue().name())
         .findFirst()
         .orElse(nameOrId);
@@ -193,9 +192,8 @@ public final class SwarmApiObserver implements ApiObserver {
         (name, json) -> all.add(ObservedObject.of(name, json, ids));
     store
         .cluster()
-        .ifPresent(
-            cluster ->
-                add.accept(new ObjectName("swarm", ""), ClusterJson.spec(cluster.getSpec())));
+        .ifPresent(cluster ->
+            add.accept(new ObjectName("swarm", ""), ClusterJson.spec(cluster.getSpec())));
     store
         .all(ObjectKind.NODE)
         .forEach(node -> add.accept(ids.get(node.getId()), NodeJson.spec(node.getSpec())));
@@ -204,56 +202,50 @@ public final class SwarmApiObserver implements ApiObserver {
         .forEach(service -> add.accept(ids.get(service.getId()), service(service, store)));
     store
         .all(ObjectKind.NETWORK)
-        .forEach(
-            network ->
-                add.accept(
-                    ids.get(network.getId()),
-                    only(
-                        NetworkJson.of(network),
-                        "Driver",
-                        "Internal",
-                        "Attachable",
-                        "Ingress",
-                        "Labels")));
+        .forEach(network ->
+            add.accept(
+                ids.get(network.getId()),
+                only(
+                    NetworkJson.of(network),
+                    "Driver",
+                    "Internal",
+                    "Attachable",
+                    "Ingress",
+                    "Labels")));
     store
         .all(ObjectKind.SECRET)
-        .forEach(
-            secret ->
-                add.accept(
-                    ids.get(secret.getId()),
-                    payload(SecretJson.of(secret), secret.getSpec().getData())));
+        .forEach(secret ->
+            add.accept(
+                ids.get(secret.getId()),
+                payload(SecretJson.of(secret), secret.getSpec().getData())));
     store
         .all(ObjectKind.CONFIG)
-        .forEach(
-            config ->
-                add.accept(
-                    ids.get(config.getId()),
-                    payload(ConfigJson.of(config), config.getSpec().getData())));
+        .forEach(config ->
+            add.accept(
+                ids.get(config.getId()),
+                payload(ConfigJson.of(config), config.getSpec().getData())));
     standalone()
-        .forEach(
-            container ->
-                add.accept(
-                    ids.get(container.id()),
-                    Map.of(
-                        "Image",
-                        container.imageName(),
-                        "Command",
-                        container.command(),
-                        "State",
-                        container.state(),
-                        "Labels",
-                        ContainerJson.labels(container))));
+        .forEach(container ->
+            add.accept(
+                ids.get(container.id()),
+                Map.of(
+                    "Image",
+                    container.imageName(),
+                    "Command",
+                    container.command(),
+                    "State",
+                    container.state(),
+                    "Labels",
+                    ContainerJson.labels(container))));
     engines()
         .flatMap(engine -> engine.networks().local().stream())
-        .filter(
-            network ->
-                !network.swarm()
-                    && !network.name().equals("docker_gwbridge")
-                    && !EngineNetworks.PREDEFINED.contains(network.name()))
-        .forEach(
-            network ->
-                add.accept(
-                    new ObjectName("network", network.name()), Map.of("Driver", network.driver())));
+        .filter(network ->
+            !network.swarm()
+                && !network.name().equals("docker_gwbridge")
+                && !EngineNetworks.PREDEFINED.contains(network.name()))
+        .forEach(network ->
+            add.accept(
+                new ObjectName("network", network.name()), Map.of("Driver", network.driver())));
     // Which nodes have a volume of a service depends on where its tasks have run.
     new TreeSet<>(volumes().values()).forEach(volume -> add.accept(volume, Map.of()));
     return all;
@@ -268,10 +260,9 @@ public final class SwarmApiObserver implements ApiObserver {
     json.put(
         "RunningTasks",
         store.tasksOfService(service.getId()).stream()
-            .filter(
-                task ->
-                    task.getDesiredState() == TaskState.RUNNING
-                        && task.getStatus().getState() == TaskState.RUNNING)
+            .filter(task ->
+                task.getDesiredState() == TaskState.RUNNING
+                    && task.getStatus().getState() == TaskState.RUNNING)
             .count());
     return json;
   }
@@ -293,16 +284,14 @@ public final class SwarmApiObserver implements ApiObserver {
   @Override
   public boolean isWorking() {
     return store().all(ObjectKind.TASK).stream()
-            .anyMatch(
-                task ->
-                    task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE
-                        && task.getStatus().getState() != task.getDesiredState())
+            .anyMatch(task ->
+                task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE
+                    && task.getStatus().getState() != task.getDesiredState())
         || store().all(ObjectKind.SERVICE).stream()
             .map(service -> service.getUpdateStatus().getState())
-            .anyMatch(
-                state ->
-                    state == UpdateStatus.State.UPDATING
-                        || state == UpdateStatus.State.ROLLBACK_STARTED);
+            .anyMatch(state ->
+                state == UpdateStatus.State.UPDATING
+                    || state == UpdateStatus.State.ROLLBACK_STARTED);
   }
 
   @Override
@@ -316,15 +305,13 @@ public final class SwarmApiObserver implements ApiObserver {
   private Map<String, ObjectName> volumes() {
     engines().forEach(engine -> volumes.put(engine.hostname(), engine.volumes().list()));
     var all = new TreeMap<String, ObjectName>();
-    volumes.forEach(
-        (node, list) ->
-            list.stream()
-                .filter(volume -> !volume.anonymous())
-                .forEach(
-                    volume ->
-                        all.put(
-                            node + " " + volume.name() + " " + volume.createdAtNanos(),
-                            new ObjectName("volume", volume.name()))));
+    volumes.forEach((node, list) ->
+        list.stream()
+            .filter(volume -> !volume.anonymous())
+            .forEach(volume ->
+                all.put(
+                    node + " " + volume.name() + " " + volume.createdAtNanos(),
+                    new ObjectName("volume", volume.name()))));
     return all;
   }
 }

@@ -76,18 +76,16 @@ final class Baseline {
         var found = names.group(run.get(phase).objects());
         names
             .group(rest(phase).objects())
-            .forEach(
-                (name, clean) -> {
-                  for (Pair pair : pairs(clean, found.getOrDefault(name, List.of()))) {
-                    pair.differingPaths()
-                        .forEach(
-                            path ->
-                                chance.merge(
-                                    new Field(name, path),
-                                    !pair.clean.containsKey(path) || !pair.found.containsKey(path),
-                                    Boolean::logicalOr));
-                  }
-                });
+            .forEach((name, clean) -> {
+              for (Pair pair : pairs(clean, found.getOrDefault(name, List.of()))) {
+                pair.differingPaths()
+                    .forEach(path ->
+                        chance.merge(
+                            new Field(name, path),
+                            !pair.clean.containsKey(path) || !pair.found.containsKey(path),
+                            Boolean::logicalOr));
+              }
+            });
       }
     }
     learnCopies();
@@ -124,13 +122,12 @@ final class Baseline {
     for (List<Place> places : equal.values()) {
       for (Place copy : places) {
         places.stream()
-            .filter(
-                source ->
-                    source.phase == copy.phase
-                        ? source.field.isContent() || source.field.path.equals("name")
-                        : source.phase < copy.phase
-                            && source.field.equals(copy.field)
-                            && source.field.isSecret())
+            .filter(source ->
+                source.phase == copy.phase
+                    ? source.field.isContent() || source.field.path.equals("name")
+                    : source.phase < copy.phase
+                        && source.field.equals(copy.field)
+                        && source.field.isSecret())
             .findFirst()
             .ifPresent(source -> copies.put(copy, source));
       }
@@ -228,9 +225,8 @@ final class Baseline {
   /** Returns the objects that only some of the runs have; empty if the program is repeatable. */
   List<Deviation> disagreements() {
     return runs.stream()
-        .flatMap(
-            run ->
-                IntStream.rangeClosed(1, run.size()).mapToObj(end -> compare(run.subList(0, end))))
+        .flatMap(run ->
+            IntStream.rangeClosed(1, run.size()).mapToObj(end -> compare(run.subList(0, end))))
         .flatMap(List::stream)
         .distinct()
         .toList();
@@ -244,26 +240,23 @@ final class Baseline {
     var all = new ArrayList<Deviation>();
     Stream.concat(clean.keySet().stream(), found.keySet().stream())
         .distinct()
-        .forEach(
-            name ->
-                all.addAll(
-                    compare(
-                        name,
-                        clean.getOrDefault(name, List.of()),
-                        found.getOrDefault(name, List.of()))));
+        .forEach(name ->
+            all.addAll(
+                compare(
+                    name,
+                    clean.getOrDefault(name, List.of()),
+                    found.getOrDefault(name, List.of()))));
     Map<Place, String> values = chanceValues(run);
-    copies.forEach(
-        (copy, source) -> {
-          if (copy.phase == phase
-              && values.containsKey(copy)
-              && values.containsKey(source)
-              && !values.get(copy).equals(values.get(source))) {
-            all.add(
-                different(
-                    copy.field,
-                    source.phase < phase ? "has changed" : "differs from " + source.field));
-          }
-        });
+    copies.forEach((copy, source) -> {
+      if (copy.phase == phase
+          && values.containsKey(copy)
+          && values.containsKey(source)
+          && !values.get(copy).equals(values.get(source))) {
+        all.add(
+            different(
+                copy.field, source.phase < phase ? "has changed" : "differs from " + source.field));
+      }
+    });
     all.addAll(effects.get(phase).compare(run.getLast()));
     return all;
   }

@@ -37,17 +37,16 @@ final class ChanceNames {
     for (Set<ObjectName> run : runs) {
       run.stream()
           .filter(name -> !stable.contains(name))
-          .forEach(
-              name -> {
-                int shared =
-                    runs.stream().mapToInt(other -> longestPrefix(name, other)).min().orElseThrow();
-                if (shared >= 0) {
-                  prefixes.add(
-                      new ObjectName(
-                          name.kind(),
-                          UNCERTAIN.matcher(name.name().substring(0, shared)).replaceFirst("")));
-                }
-              });
+          .forEach(name -> {
+            int shared =
+                runs.stream().mapToInt(other -> longestPrefix(name, other)).min().orElseThrow();
+            if (shared >= 0) {
+              prefixes.add(
+                  new ObjectName(
+                      name.kind(),
+                      UNCERTAIN.matcher(name.name().substring(0, shared)).replaceFirst("")));
+            }
+          });
     }
   }
 
@@ -55,11 +54,10 @@ final class ChanceNames {
   private int longestPrefix(ObjectName name, Set<ObjectName> run) {
     return run.stream()
         .filter(other -> other.kind().equals(name.kind()) && !stable.contains(other))
-        .mapToInt(
-            other ->
-                other.equals(name)
-                    ? name.name().length()
-                    : Arrays.mismatch(name.name().toCharArray(), other.name().toCharArray()))
+        .mapToInt(other ->
+            other.equals(name)
+                ? name.name().length()
+                : Arrays.mismatch(name.name().toCharArray(), other.name().toCharArray()))
         .max()
         .orElse(-1);
   }
@@ -68,9 +66,8 @@ final class ChanceNames {
     return stable.contains(name)
         ? name
         : prefixes.descendingSet().stream()
-            .filter(
-                prefix ->
-                    prefix.kind().equals(name.kind()) && name.name().startsWith(prefix.name()))
+            .filter(prefix ->
+                prefix.kind().equals(name.kind()) && name.name().startsWith(prefix.name()))
             .findFirst()
             .map(prefix -> new ObjectName(name.kind(), prefix.name() + "*"))
             .orElse(name);
@@ -100,17 +97,16 @@ final class ChanceNames {
     var fields = new TreeMap<String, String>();
     object
         .fields()
-        .forEach(
-            (path, value) ->
-                fields.put(
-                    !path.contains("[")
-                        ? path
-                        : generated.stream()
-                            .filter(name -> path.contains(local(name) + "]"))
-                            .findFirst()
-                            .map(name -> path.replace(local(name), local(of(name))))
-                            .orElse(path),
-                    value));
+        .forEach((path, value) ->
+            fields.put(
+                !path.contains("[")
+                    ? path
+                    : generated.stream()
+                        .filter(name -> path.contains(local(name) + "]"))
+                        .findFirst()
+                        .map(name -> path.replace(local(name), local(of(name))))
+                        .orElse(path),
+                value));
     if (generated.contains(object.name())) {
       fields.put("name", local(object.name()));
     }

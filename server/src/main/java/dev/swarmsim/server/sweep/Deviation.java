@@ -94,11 +94,10 @@ record Deviation(Kind kind, String subject, String detail) {
       }
     }
     return all.stream()
-        .filter(
-            one ->
-                !one.kind.isHistory()
-                    || one.kind == Kind.DATA_DELETED
-                    || !miscounted.contains(one.subject))
+        .filter(one ->
+            !one.kind.isHistory()
+                || one.kind == Kind.DATA_DELETED
+                || !miscounted.contains(one.subject))
         .toList();
   }
 
@@ -112,11 +111,9 @@ record Deviation(Kind kind, String subject, String detail) {
   static boolean alike(List<Deviation> some, List<Deviation> others) {
     List<Deviation> second = chief(others);
     return chief(some).stream()
-        .anyMatch(
-            one ->
-                second.stream()
-                    .anyMatch(
-                        other -> one.kind == other.kind && one.subject.equals(other.subject)));
+        .anyMatch(one ->
+            second.stream()
+                .anyMatch(other -> one.kind == other.kind && one.subject.equals(other.subject)));
   }
 
   /** Returns a clause such as "it ends without deployment/shop". */

@@ -38,12 +38,11 @@ final class IgnorePatterns {
   boolean includes(String place) {
     List<String> matching =
         patterns.stream()
-            .filter(
-                pattern ->
-                    Wildcards.match(pattern, place)
-                        || (pattern.contains(":")
-                            && (Wildcards.match(pattern + ".*", place)
-                                || Wildcards.match(pattern + "[*", place))))
+            .filter(pattern ->
+                Wildcards.match(pattern, place)
+                    || (pattern.contains(":")
+                        && (Wildcards.match(pattern + ".*", place)
+                            || Wildcards.match(pattern + "[*", place))))
             .toList();
     used.addAll(matching);
     return !matching.isEmpty();

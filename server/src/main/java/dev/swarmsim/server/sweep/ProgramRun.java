@@ -116,12 +116,10 @@ final class ProgramRun {
     }
     cluster.live().violations().first().stream()
         .findFirst()
-        .ifPresent(
-            broken -> {
-              doubt = Optional.of("the cluster has broken its built-in check " + broken.check());
-              deviations.add(
-                  new Deviation(Deviation.Kind.EXPECTATION, broken.check(), broken.text()));
-            });
+        .ifPresent(broken -> {
+          doubt = Optional.of("the cluster has broken its built-in check " + broken.check());
+          deviations.add(new Deviation(Deviation.Kind.EXPECTATION, broken.check(), broken.text()));
+        });
     Files.write(directory.resolve("output.txt"), output.text().getBytes(StandardCharsets.UTF_8));
     return new RunOutcome(
         setup.baseline().isEmpty() ? rests : List.of(),
@@ -304,10 +302,9 @@ final class ProgramRun {
   }
 
   private Waiting.ClusterState clusterState() {
-    return cluster.ask(
-        stage ->
-            new Waiting.ClusterState(
-                cluster.observer().isWorking(), traffic.isInOutage(stage), traffic.isBehind()));
+    return cluster.ask(stage ->
+        new Waiting.ClusterState(
+            cluster.observer().isWorking(), traffic.isInOutage(stage), traffic.isBehind()));
   }
 
   private Waiting.Write writeSince(Rest before) {

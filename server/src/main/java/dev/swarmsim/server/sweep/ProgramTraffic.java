@@ -123,14 +123,13 @@ final class ProgramTraffic {
     } else {
       pending = write(stage, call, request, from);
     }
-    return pending.thenApply(
-        response -> {
-          from.resumption().responded(names.apply(call), response.status());
-          if (response.status() == 403 && forbidden.size() < MAX_FORBIDDEN) {
-            forbidden.add(names.apply(call).toString());
-          }
-          return response;
-        });
+    return pending.thenApply(response -> {
+      from.resumption().responded(names.apply(call), response.status());
+      if (response.status() == 403 && forbidden.size() < MAX_FORBIDDEN) {
+        forbidden.add(names.apply(call).toString());
+      }
+      return response;
+    });
   }
 
   private CompletableFuture<HttpResponse> watch(SimStage stage, ApiCall call, HttpRequest request) {
@@ -156,19 +155,17 @@ final class ProgramTraffic {
       held.add(ApiCall.watch(call.object().kind()));
       return cluster
           .send(stage, api.asOf(request, staleRevision.orElseThrow()))
-          .thenApply(
-              response -> {
-                if (response.status() == 200) {
-                  fired = true;
-                }
-                return response;
-              });
+          .thenApply(response -> {
+            if (response.status() == 200) {
+              fired = true;
+            }
+            return response;
+          });
     }
     return cluster
         .send(stage, request)
-        .thenApply(
-            response ->
-                fails(read, request, api.hasFound(response)) ? api.failure(request) : response);
+        .thenApply(response ->
+            fails(read, request, api.hasFound(response)) ? api.failure(request) : response);
   }
 
   /** Records a read, and returns whether the trial lets it fail. */
@@ -219,17 +216,16 @@ final class ProgramTraffic {
         };
     return cluster
         .send(stage, request, onNetwork, listener)
-        .thenApply(
-            response -> {
-              accepted.addAndGet(response.status() < 300 ? 1 : 0);
-              if (!isFirst && response.status() < 300 && !stateOf(call.object()).equals(before)) {
-                onChange.get().run();
-              }
-              if (conflicts) {
-                effects.resume();
-              }
-              return response;
-            });
+        .thenApply(response -> {
+          accepted.addAndGet(response.status() < 300 ? 1 : 0);
+          if (!isFirst && response.status() < 300 && !stateOf(call.object()).equals(before)) {
+            onChange.get().run();
+          }
+          if (conflicts) {
+            effects.resume();
+          }
+          return response;
+        });
   }
 
   /** Returns all that is compared of an object: its fields, and the counts of its effects. */

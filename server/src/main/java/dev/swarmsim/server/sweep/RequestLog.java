@@ -65,11 +65,10 @@ final class RequestLog {
     }
     writes.add(write);
     int count = writes.size();
-    return Optional.of(
-        () -> {
-          usefulWrites.merge(call, count, Math::max);
-          contents.retainAll(Set.of(content));
-        });
+    return Optional.of(() -> {
+      usefulWrites.merge(call, count, Math::max);
+      contents.retainAll(Set.of(content));
+    });
   }
 
   /** Records the instance of an object, and returns whether the last write had another. */

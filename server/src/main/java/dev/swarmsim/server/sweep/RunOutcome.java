@@ -54,11 +54,10 @@ record RunOutcome(
     List<String> all =
         Deviation.withoutImplied(deviations).stream()
             .sorted(Comparator.comparing(Deviation::kind))
-            .map(
-                one ->
-                    one.kind().isHistory()
-                        ? "[" + one.kind().word() + "] " + one.detail()
-                        : one.detail())
+            .map(one ->
+                one.kind().isHistory()
+                    ? "[" + one.kind().word() + "] " + one.detail()
+                    : one.detail())
             .filter(line -> !line.isEmpty())
             .map(RunOutcome::shortened)
             .toList();

@@ -221,11 +221,10 @@ final class Supervisor implements AutoCloseable {
 
   @Override
   public void close() {
-    running.ifPresent(
-        process -> {
-          running = Optional.empty();
-          connection.close();
-          process.kill(connection::hangUp);
-        });
+    running.ifPresent(process -> {
+      running = Optional.empty();
+      connection.close();
+      process.kill(connection::hangUp);
+    });
   }
 }

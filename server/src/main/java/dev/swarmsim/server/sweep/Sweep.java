@@ -269,11 +269,10 @@ public final class Sweep {
     boolean exact = all.stream().anyMatch(trial -> trial.toString().equals(settings.trials()));
     List<SweepTrial> named =
         all.stream()
-            .filter(
-                trial ->
-                    exact
-                        ? trial.toString().equals(settings.trials())
-                        : Wildcards.match(settings.trials(), trial.toString()))
+            .filter(trial ->
+                exact
+                    ? trial.toString().equals(settings.trials())
+                    : Wildcards.match(settings.trials(), trial.toString()))
             .toList();
     if (named.isEmpty()) {
       throw new SweepException(
@@ -299,37 +298,36 @@ public final class Sweep {
     try {
       concurrently(
           trials.stream()
-              .<Callable<SweepTrial>>map(
-                  trial ->
-                      () -> {
-                        if (settings
-                            .stop()
-                            .reached(System.nanoTime() - beganNanos, failures.get())
-                            .isEmpty()) {
-                          TrialVerdict verdict =
-                              TrialVerdict.decide(
-                                  trial,
-                                  patient ->
-                                      run(
-                                          new ProgramRun.Setup(
-                                              scenario,
-                                              mode,
-                                              Optional.of(baseline),
-                                              Optional.of(trial),
-                                              patient)));
-                          if (verdict.passed()) {
-                            SweptCluster.delete(verdict.run().directory());
-                          }
-                          synchronized (progress) {
-                            verdicts.put(trial, verdict);
-                            progress.ran(
-                                verdicts.size(),
-                                trials.size(),
-                                failures.addAndGet(verdict.failed() ? 1 : 0));
-                          }
-                        }
-                        return trial;
-                      })
+              .<Callable<SweepTrial>>map(trial ->
+                  () -> {
+                    if (settings
+                        .stop()
+                        .reached(System.nanoTime() - beganNanos, failures.get())
+                        .isEmpty()) {
+                      TrialVerdict verdict =
+                          TrialVerdict.decide(
+                              trial,
+                              patient ->
+                                  run(
+                                      new ProgramRun.Setup(
+                                          scenario,
+                                          mode,
+                                          Optional.of(baseline),
+                                          Optional.of(trial),
+                                          patient)));
+                      if (verdict.passed()) {
+                        SweptCluster.delete(verdict.run().directory());
+                      }
+                      synchronized (progress) {
+                        verdicts.put(trial, verdict);
+                        progress.ran(
+                            verdicts.size(),
+                            trials.size(),
+                            failures.addAndGet(verdict.failed() ? 1 : 0));
+                      }
+                    }
+                    return trial;
+                  })
               .toList());
     } catch (InterruptedException stopped) {
       if (!settings.stop().interrupted().getAsBoolean()) {
@@ -352,18 +350,17 @@ public final class Sweep {
     RunOutcome control =
         run(new ProgramRun.Setup(scenario, mode, Optional.of(baseline), Optional.empty(), true));
     return verdicts.stream()
-        .map(
-            verdict ->
-                verdict.failed()
-                        && control.failed()
-                        && Deviation.alike(control.deviations(), verdict.run().deviations())
-                    ? new TrialVerdict(
-                        verdict.trial(),
-                        control,
-                        Optional.of(
-                            "the program is not repeatable: a later run without a fault differs in"
-                                + " the same way"))
-                    : verdict)
+        .map(verdict ->
+            verdict.failed()
+                    && control.failed()
+                    && Deviation.alike(control.deviations(), verdict.run().deviations())
+                ? new TrialVerdict(
+                    verdict.trial(),
+                    control,
+                    Optional.of(
+                        "the program is not repeatable: a later run without a fault differs in"
+                            + " the same way"))
+                : verdict)
         .toList();
   }
 

@@ -149,11 +149,10 @@ final class SweptCluster implements AutoCloseable {
 
   void run(Consumer<SimStage> task) {
     var unused =
-        ask(
-            stage -> {
-              task.accept(stage);
-              return true;
-            });
+        ask(stage -> {
+          task.accept(stage);
+          return true;
+        });
   }
 
   /** Opens a port for one start of the program. */
@@ -221,21 +220,18 @@ final class SweptCluster implements AutoCloseable {
     Optional<String> leader = stage.facts().leader();
     List<String> running =
         stage.names().stream()
-            .filter(
-                node ->
-                    stage.view().member(node).isPresent() && stage.cluster().acceptsCommands(node))
+            .filter(node ->
+                stage.view().member(node).isPresent() && stage.cluster().acceptsCommands(node))
             .toList();
     String node =
         running.stream()
-            .filter(
-                one ->
-                    leader
-                        .filter(
-                            other ->
-                                one.equals(other)
-                                    || (!(leading && speaksKubernetes)
-                                        && stage.view().connected(one, other)))
-                        .isPresent())
+            .filter(one ->
+                leader
+                    .filter(other ->
+                        one.equals(other)
+                            || (!(leading && speaksKubernetes)
+                                && stage.view().connected(one, other)))
+                    .isPresent())
             .findFirst()
             .orElse((running.isEmpty() ? stage.names() : running).getFirst());
     return speaksKubernetes
@@ -262,12 +258,11 @@ final class SweptCluster implements AutoCloseable {
   public void close() throws IOException {
     server.close();
     live()
-        .enter(
-            stage -> {
-              journal.end(stage);
-              live().close();
-              return true;
-            })
+        .enter(stage -> {
+          journal.end(stage);
+          live().close();
+          return true;
+        })
         .exceptionally(stopped -> false)
         .join();
     live().close();

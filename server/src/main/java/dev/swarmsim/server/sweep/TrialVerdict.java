@@ -85,18 +85,15 @@ record TrialVerdict(SweepTrial trial, RunOutcome run, Optional<String> doubt) {
   /** Groups trials by cause, or by the reason for doubt. */
   static List<SweepResult.Finding> group(Stream<TrialVerdict> verdicts) {
     var groups = new ArrayList<List<TrialVerdict>>();
-    verdicts.forEach(
-        verdict ->
-            groups.stream()
-                .filter(group -> group.stream().anyMatch(verdict::isLike))
-                .findFirst()
-                .ifPresentOrElse(
-                    group -> group.add(verdict),
-                    () -> groups.add(new ArrayList<>(List.of(verdict)))));
+    verdicts.forEach(verdict ->
+        groups.stream()
+            .filter(group -> group.stream().anyMatch(verdict::isLike))
+            .findFirst()
+            .ifPresentOrElse(
+                group -> group.add(verdict), () -> groups.add(new ArrayList<>(List.of(verdict)))));
     return groups.stream()
-        .map(
-            group ->
-                group.getFirst().finding(group.stream().map(one -> one.trial.toString()).toList()))
+        .map(group ->
+            group.getFirst().finding(group.stream().map(one -> one.trial.toString()).toList()))
         .toList();
   }
 

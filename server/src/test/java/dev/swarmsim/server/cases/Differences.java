@@ -53,32 +53,27 @@ record Differences(SortedMap<String, SortedMap<Integer, String>> byCase) {
 
   String text() {
     SortedMap<String, SortedMap<String, List<Integer>>> byReason = new TreeMap<>();
-    byCase.forEach(
-        (name, differences) ->
-            differences.forEach(
-                (number, reason) ->
-                    byReason
-                        .computeIfAbsent(reason, ignored -> new TreeMap<>())
-                        .computeIfAbsent(name, ignored -> new ArrayList<>())
-                        .add(number)));
+    byCase.forEach((name, differences) ->
+        differences.forEach((number, reason) ->
+            byReason
+                .computeIfAbsent(reason, ignored -> new TreeMap<>())
+                .computeIfAbsent(name, ignored -> new ArrayList<>())
+                .add(number)));
     var text =
         new StringBuilder(
             """
             # Where the simulation answers otherwise than the real swarm that was recorded: each reason, and below
             # it the cases with the numbers of the commands.
             """);
-    byReason.forEach(
-        (reason, cases) -> {
-          text.append('\n').append(reason).append('\n');
-          cases.forEach(
-              (name, numbers) ->
-                  text.append(INDENT)
-                      .append(name)
-                      .append(": ")
-                      .append(
-                          numbers.stream().map(String::valueOf).collect(Collectors.joining(" ")))
-                      .append('\n'));
-        });
+    byReason.forEach((reason, cases) -> {
+      text.append('\n').append(reason).append('\n');
+      cases.forEach((name, numbers) ->
+          text.append(INDENT)
+              .append(name)
+              .append(": ")
+              .append(numbers.stream().map(String::valueOf).collect(Collectors.joining(" ")))
+              .append('\n'));
+    });
     return text.toString();
   }
 }

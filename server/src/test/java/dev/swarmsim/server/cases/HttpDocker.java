@@ -76,11 +76,10 @@ final class HttpDocker implements AutoCloseable {
           type,
           headers,
           outlet ->
-              tasks.add(
-                  () -> {
-                    source.accept(outlet);
-                    stage.runFor(request.path().endsWith("/images/create") ? PULL_NANOS : 0);
-                  }));
+              tasks.add(() -> {
+                source.accept(outlet);
+                stage.runFor(request.path().endsWith("/images/create") ? PULL_NANOS : 0);
+              }));
     }
     return response;
   }

@@ -31,18 +31,17 @@ final class ObservationSeries {
 
   /** A change ends all series. Observations without a single match may still match as a series. */
   void end(List<Replay.Outcome> outcomes) {
-    places.forEach(
-        (look, found) -> {
-          if (found.size() >= LEAST_LOOKS) {
-            for (int place : found) {
-              Replay.Outcome outcome = outcomes.get(place);
-              if (outcome.likeness() == Replay.Likeness.DIFFERENT
-                  && rows.getOrDefault(look, Set.of()).containsAll(rowsOf(outcome.recorded()))) {
-                outcomes.set(place, outcome.with(Replay.Likeness.SAME_IN_SERIES));
-              }
-            }
+    places.forEach((look, found) -> {
+      if (found.size() >= LEAST_LOOKS) {
+        for (int place : found) {
+          Replay.Outcome outcome = outcomes.get(place);
+          if (outcome.likeness() == Replay.Likeness.DIFFERENT
+              && rows.getOrDefault(look, Set.of()).containsAll(rowsOf(outcome.recorded()))) {
+            outcomes.set(place, outcome.with(Replay.Likeness.SAME_IN_SERIES));
           }
-        });
+        }
+      }
+    });
     places.clear();
     rows.clear();
   }

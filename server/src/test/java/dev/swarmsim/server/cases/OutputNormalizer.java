@@ -189,19 +189,18 @@ final class OutputNormalizer {
     return normal
         .lines()
         .filter(line -> !line.isBlank())
-        .map(
-            line ->
-                (election ? line.replaceAll("\\b(Ready|Unknown)\\b", "<FOUND-OR-NOT>") : line)
-                    .replaceAll("node\\d", "<NODE>")
-                    .replace("<ID> *", "<ID>")
-                    .replace("\\_ ", "")
-                    .replaceAll(",$", "")
-                    .replaceAll("Ready[ |]+(Assigned|Accepted|Preparing|Ready)\\b", "Ready Ready")
-                    .replaceAll("10\\.0\\.\\d+\\.<X>", "10.0.<X>.<X>")
-                    .replaceAll("(\\w)\\.\\d+(?=[ .,|@\"]|$)", "$1.<SLOT>")
-                    .replaceAll("^Networks: (\\w+) (\\w+)$", "Networks: <TWO>")
-                    .replaceAll("(?:stderr: )?(.*)\\b(?:line|err) \\d+$", "$1<OUTPUT>")
-                    .replaceAll(" +", " "))
+        .map(line ->
+            (election ? line.replaceAll("\\b(Ready|Unknown)\\b", "<FOUND-OR-NOT>") : line)
+                .replaceAll("node\\d", "<NODE>")
+                .replace("<ID> *", "<ID>")
+                .replace("\\_ ", "")
+                .replaceAll(",$", "")
+                .replaceAll("Ready[ |]+(Assigned|Accepted|Preparing|Ready)\\b", "Ready Ready")
+                .replaceAll("10\\.0\\.\\d+\\.<X>", "10.0.<X>.<X>")
+                .replaceAll("(\\w)\\.\\d+(?=[ .,|@\"]|$)", "$1.<SLOT>")
+                .replaceAll("^Networks: (\\w+) (\\w+)$", "Networks: <TWO>")
+                .replaceAll("(?:stderr: )?(.*)\\b(?:line|err) \\d+$", "$1<OUTPUT>")
+                .replaceAll(" +", " "))
         .sorted()
         .reduce(
             "",

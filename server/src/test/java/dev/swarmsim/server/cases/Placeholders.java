@@ -33,19 +33,16 @@ record Placeholders(Lab lab) {
             digest.find()
                 ? word.replace(digest.group(1), lab.tokens("worker").getLast().split("-", -1)[2])
                 : word);
-    return matcher.replaceAll(
-        found -> {
-          String id =
-              found.group(1).equals("container")
-                  ? container(found.group(2), Integer.parseInt(found.group(3)), machine)
-                  : id(found.group(1), found.group(2), Integer.parseInt(found.group(3)));
-          String length = found.group(4);
-          String text =
-              length == null
-                  ? id
-                  : id.substring(0, Math.min(id.length(), Integer.parseInt(length)));
-          return Matcher.quoteReplacement(text);
-        });
+    return matcher.replaceAll(found -> {
+      String id =
+          found.group(1).equals("container")
+              ? container(found.group(2), Integer.parseInt(found.group(3)), machine)
+              : id(found.group(1), found.group(2), Integer.parseInt(found.group(3)));
+      String length = found.group(4);
+      String text =
+          length == null ? id : id.substring(0, Math.min(id.length(), Integer.parseInt(length)));
+      return Matcher.quoteReplacement(text);
+    });
   }
 
   /** A good token but for its secret, which the cases made up. */
@@ -109,9 +106,8 @@ record Placeholders(Lab lab) {
     String service = key.substring(0, dot);
     long slot = Long.parseLong(key.substring(dot + 1));
     return view.all(ObjectKind.TASK).stream()
-        .filter(
-            task ->
-                task.getSlot() == slot && task.getServiceAnnotations().getName().equals(service))
+        .filter(task ->
+            task.getSlot() == slot && task.getServiceAnnotations().getName().equals(service))
         .toList();
   }
 

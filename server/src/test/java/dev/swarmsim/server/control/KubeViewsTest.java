@@ -145,11 +145,10 @@ class KubeViewsTest {
   private static List<String> rows(Map<?, ?> state, String list, String... fields) {
     return ((List<?>) state.get(list))
         .stream()
-            .map(
-                row ->
-                    Stream.of(fields)
-                        .map(field -> ((Map<?, ?>) row).get(field).toString())
-                        .collect(Collectors.joining(" ")))
+            .map(row ->
+                Stream.of(fields)
+                    .map(field -> ((Map<?, ?>) row).get(field).toString())
+                    .collect(Collectors.joining(" ")))
             .toList();
   }
 }

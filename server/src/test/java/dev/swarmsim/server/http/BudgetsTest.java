@@ -52,15 +52,13 @@ class BudgetsTest {
   void sequenceIsComputedAsTheClientReadsAndKeepsItsPlace() {
     var client = new Client(SendBudget.NONE);
     var computed = new AtomicInteger();
-    client.queue.addAll(
-        () ->
-            IntStream.range(0, 100)
-                .mapToObj(
-                    i -> {
-                      computed.incrementAndGet();
-                      return new byte[1000];
-                    })
-                .iterator());
+    client.queue.addAll(() ->
+        IntStream.range(0, 100)
+            .mapToObj(i -> {
+              computed.incrementAndGet();
+              return new byte[1000];
+            })
+            .iterator());
     client.queue.add(new byte[] {'!'});
 
     assertEquals(1, computed.get());

@@ -73,16 +73,15 @@ class HalfClosedClientsTest {
 
   private void respondAtEndOfInput(HttpResponse.BodyWriter outlet) {
     var all = new StringBuilder();
-    outlet.onInput(
-        sent -> {
-          sent.ifPresent(all::append);
-          if (sent.isEmpty()) {
-            received.complete(all.toString());
-            outlet.write(("heard " + all).getBytes(StandardCharsets.UTF_8));
-            outlet.end();
-          }
-          return CompletableFuture.completedFuture(null);
-        });
+    outlet.onInput(sent -> {
+      sent.ifPresent(all::append);
+      if (sent.isEmpty()) {
+        received.complete(all.toString());
+        outlet.write(("heard " + all).getBytes(StandardCharsets.UTF_8));
+        outlet.end();
+      }
+      return CompletableFuture.completedFuture(null);
+    });
   }
 
   private static String asked(SocketAddress address) throws IOException {

@@ -28,12 +28,11 @@ class RawInputTest {
   @Test
   void readingPausesWhileTheBufferIsFull() {
     Queue<CompletableFuture<Void>> unused = new ArrayDeque<>();
-    incoming.subscribe(
-        text -> {
-          var used = new CompletableFuture<Void>();
-          unused.add(used);
-          return used;
-        });
+    incoming.subscribe(text -> {
+      var used = new CompletableFuture<Void>();
+      unused.add(used);
+      return used;
+    });
 
     sendPiece();
     assertTrue(channel.config().isAutoRead());
@@ -50,11 +49,10 @@ class RawInputTest {
     sendPiece();
     sendPiece();
     assertFalse(channel.config().isAutoRead());
-    incoming.subscribe(
-        text -> {
-          received.add(text.map(String::length).orElse(0));
-          return CompletableFuture.completedFuture(null);
-        });
+    incoming.subscribe(text -> {
+      received.add(text.map(String::length).orElse(0));
+      return CompletableFuture.completedFuture(null);
+    });
 
     assertEquals(List.of(PIECE, PIECE), received);
     assertTrue(channel.config().isAutoRead());

@@ -189,12 +189,11 @@ class RealKubectlTest {
   private static String masked(String output) {
     return output
         .lines()
-        .map(
-            line ->
-                line.matches("  (Type .* Age|---- +------ +----|Normal|Warning) .*")
-                        || line.matches(".* (Normal|Warning) +\\w+ +\\w+/.*")
-                    ? line.replaceAll(" +", " ")
-                    : line)
+        .map(line ->
+            line.matches("  (Type .* Age|---- +------ +----|Normal|Warning) .*")
+                    || line.matches(".* (Normal|Warning) +\\w+ +\\w+/.*")
+                ? line.replaceAll(" +", " ")
+                : line)
         .map(line -> line.replaceAll(AGE, "AGE"))
         .collect(Collectors.joining("\n"));
   }
@@ -213,13 +212,12 @@ class RealKubectlTest {
     var files = new ScenarioFiles(new TreeMap<>(), Optional.of(FILES));
     CommandClient.Result result =
         world
-            .enterAsync(
-                same ->
-                    finish(
-                        KubeCluster.of(stage.cluster())
-                            .software()
-                            .kubectl(files, (path, text) -> {})
-                            .run("cp1", line)))
+            .enterAsync(same ->
+                finish(
+                    KubeCluster.of(stage.cluster())
+                        .software()
+                        .kubectl(files, (path, text) -> {})
+                        .run("cp1", line)))
             .join();
     return printed(result.exitCode(), result.stdout(), result.stderr());
   }

@@ -82,13 +82,12 @@ class RandomSessionsTest {
     private final List<Long> changesNanos = new ArrayList<>();
 
     Outcome(SimStage stage, long bootNanos, long fromNanos) {
-      stage.afterEachEvent(
-          () -> {
-            if (stage.nowNanos() - bootNanos > fromNanos
-                && stage.nextNanos() - stage.nowNanos() > SETTLED_NANOS) {
-              sample(stage.facts(), stage.nowNanos() - bootNanos);
-            }
-          });
+      stage.afterEachEvent(() -> {
+        if (stage.nowNanos() - bootNanos > fromNanos
+            && stage.nextNanos() - stage.nowNanos() > SETTLED_NANOS) {
+          sample(stage.facts(), stage.nowNanos() - bootNanos);
+        }
+      });
     }
 
     private void sample(Facts facts, long nowNanos) {

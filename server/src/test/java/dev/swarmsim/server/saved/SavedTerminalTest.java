@@ -35,11 +35,10 @@ class SavedTerminalTest {
     assertTrue(ScenarioRun.run(scenario, RunSettings.DEFAULT).held(), saved.text());
     return scenario.steps().stream()
         .map(Step::action)
-        .map(
-            action ->
-                action instanceof Action.Command command
-                    ? command.program() + ": " + command.command()
-                    : action.toString())
+        .map(action ->
+            action instanceof Action.Command command
+                ? command.program() + ": " + command.command()
+                : action.toString())
         .toList();
   }
 

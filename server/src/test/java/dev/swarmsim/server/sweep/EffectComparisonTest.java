@@ -94,12 +94,11 @@ class EffectComparisonTest {
   void rotationOfAGeneratedSecretMayNotBeLeftOut() {
     var key = new ObjectName("secret", "key");
     Rest rotated =
-        rest(
-            log -> {
-              log.secretWritten(key, Map.of("a", "1"));
-              log.rested();
-              log.secretWritten(key, Map.of("a", "2"));
-            });
+        rest(log -> {
+          log.secretWritten(key, Map.of("a", "1"));
+          log.rested();
+          log.secretWritten(key, Map.of("a", "2"));
+        });
 
     assertEquals(
         List.of("[secret-kept] secret/key got another value 0 times instead of 1"),

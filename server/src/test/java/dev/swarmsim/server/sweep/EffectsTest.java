@@ -36,19 +36,16 @@ class EffectsTest {
     try (var stepped = new SteppedCluster(directory, commands, FILES)) {
       SweptCluster cluster = stepped.cluster();
       stepped.play(prepared);
-      cluster.run(
-          stage ->
-              new ProgramTraffic(
-                      cluster, Optional.empty(), call -> call, new IgnorePatterns(List.of()))
-                  .beginPhase(0));
+      cluster.run(stage ->
+          new ProgramTraffic(cluster, Optional.empty(), call -> call, new IgnorePatterns(List.of()))
+              .beginPhase(0));
       stepped.play(commands.size() - prepared);
 
       var lines = new ArrayList<String>();
       cluster
           .ask(stage -> cluster.observer().effects().counts())
-          .forEach(
-              (effect, count) ->
-                  lines.add(count.total() + " " + effect.type() + " " + effect.object()));
+          .forEach((effect, count) ->
+              lines.add(count.total() + " " + effect.type() + " " + effect.object()));
       return lines;
     }
   }

@@ -115,10 +115,8 @@ class WaitingTest {
 
     assertEquals(
         1_000,
-        ticksUntil(
-            () ->
-                waiting.isQuietInCleanRun(true)
-                    || waiting.isQuietInTrial(() -> false, true, false)));
+        ticksUntil(() ->
+            waiting.isQuietInCleanRun(true) || waiting.isQuietInTrial(() -> false, true, false)));
   }
 
   @Test

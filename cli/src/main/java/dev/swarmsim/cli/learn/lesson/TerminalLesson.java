@@ -254,11 +254,10 @@ public final class TerminalLesson {
   private String dockerNode() {
     SimStage stage = play().stage();
     return play().solution().stream()
-        .flatMap(
-            step ->
-                step.action() instanceof Action.Docker docker
-                    ? Stream.of(docker.on().toString())
-                    : Stream.empty())
+        .flatMap(step ->
+            step.action() instanceof Action.Docker docker
+                ? Stream.of(docker.on().toString())
+                : Stream.empty())
         .findFirst()
         .or(stage.facts()::leader)
         .or(() -> stage.names().stream().filter(stage::runs).findFirst())
@@ -267,18 +266,17 @@ public final class TerminalLesson {
 
   private void attempt(Step typed) {
     int shown = play().evidence().size();
-    sitting.move(
-        play -> {
-          play.attempt(typed);
-          SimStage stage = play.stage();
-          while (play.evidence().size() == shown) {
-            stage.runTo(stage.nextNanos());
-          }
-          long deadlineNanos = stage.nowNanos() + ATTEMPT_NANOS;
-          while (play.phase() == LessonPlay.Phase.TASK && stage.nextNanos() <= deadlineNanos) {
-            stage.runTo(stage.nextNanos());
-          }
-        });
+    sitting.move(play -> {
+      play.attempt(typed);
+      SimStage stage = play.stage();
+      while (play.evidence().size() == shown) {
+        stage.runTo(stage.nextNanos());
+      }
+      long deadlineNanos = stage.nowNanos() + ATTEMPT_NANOS;
+      while (play.phase() == LessonPlay.Phase.TASK && stage.nextNanos() <= deadlineNanos) {
+        stage.runTo(stage.nextNanos());
+      }
+    });
     Optional<Mistake> mistake = play().mistake();
     if (mistake.isPresent()) {
       pager.print(screen.prose(mistake.get().text(), paint::warning));

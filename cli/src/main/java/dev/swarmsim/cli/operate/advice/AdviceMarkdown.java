@@ -82,10 +82,9 @@ public final class AdviceMarkdown {
 
   private static String text(String text) {
     return WORD.matcher(AdviceText.inert(text).strip())
-        .replaceAll(
-            word ->
-                Matcher.quoteReplacement(
-                    ACTIVE.matcher(word.group()).find() ? code(word.group()) : word.group()));
+        .replaceAll(word ->
+            Matcher.quoteReplacement(
+                ACTIVE.matcher(word.group()).find() ? code(word.group()) : word.group()));
   }
 
   private static String code(String word) {

@@ -38,10 +38,9 @@ public final class AdvicePage {
                     .flatMap(card -> card.run().stream())
                     .map(Block.FindingRun::scenario))
             .distinct()
-            .filter(
-                run ->
-                    SteppedRun.firstStepNanos(run).isPresent()
-                        && run.cluster().names().size() <= MAX_PLAYER_NODES)
+            .filter(run ->
+                SteppedRun.firstStepNanos(run).isPresent()
+                    && run.cluster().names().size() <= MAX_PLAYER_NODES)
             .toList();
     return """
     <!doctype html>

@@ -80,15 +80,14 @@ public final class AdviceText {
           entries.stream().flatMap(entry -> entry(entry, paint).stream()).toList();
       case Block.Patch(var lines) ->
           lines.stream()
-              .map(
-                  line ->
-                      "  "
-                          + toned(
-                              line.startsWith("+")
-                                  ? Tone.GOOD
-                                  : line.startsWith("-") ? Tone.BAD : Tone.PLAIN,
-                              line,
-                              paint))
+              .map(line ->
+                  "  "
+                      + toned(
+                          line.startsWith("+")
+                              ? Tone.GOOD
+                              : line.startsWith("-") ? Tone.BAD : Tone.PLAIN,
+                          line,
+                          paint))
               .toList();
       case Block.Folded(var title, var blocks) ->
           Stream.concat(
@@ -119,10 +118,8 @@ public final class AdviceText {
     int[] widths = table.header().stream().mapToInt(String::length).toArray();
     table
         .rows()
-        .forEach(
-            row ->
-                Arrays.setAll(
-                    widths, i -> Math.max(widths[i], inert(row.cells().get(i)).length())));
+        .forEach(row ->
+            Arrays.setAll(widths, i -> Math.max(widths[i], inert(row.cells().get(i)).length())));
     var lines = new ArrayList<String>();
     lines.add(paint.faint(aligned(table.header(), widths)));
     table.rows().forEach(row -> lines.add(toned(row.tone(), aligned(row.cells(), widths), paint)));

@@ -70,15 +70,14 @@ final class FindingMarkup {
                 : "",
             card.run()
                 .filter(run -> drawn.contains(run.scenario()))
-                .map(
-                    run ->
-                        "<div class=\"run\" data-run=\"%s\" data-start=\"%s\" data-workloads=\"%s\"%s>%s</div>"
-                            .formatted(
-                                drawn.indexOf(run.scenario()),
-                                TimeUnit.NANOSECONDS.toMicros(run.eventNanos()),
-                                Markup.text(String.join(" ", run.workloads())),
-                                run.outage() ? " data-outage" : "",
-                                evidence))
+                .map(run ->
+                    "<div class=\"run\" data-run=\"%s\" data-start=\"%s\" data-workloads=\"%s\"%s>%s</div>"
+                        .formatted(
+                            drawn.indexOf(run.scenario()),
+                            TimeUnit.NANOSECONDS.toMicros(run.eventNanos()),
+                            Markup.text(String.join(" ", run.workloads())),
+                            run.outage() ? " data-outage" : "",
+                            evidence))
                 .orElse(evidence),
             Markup.each(card.details(), AdvicePage::block));
   }

@@ -62,10 +62,9 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
 
   @Override
   public boolean recognizes(SavedInput saved) {
-    return saved.anyMatch(
-            text ->
-                KubectlOutput.hasStoredObjects(text.head())
-                    || (text.named() && KubectlOutput.isIn(text.head())))
+    return saved.anyMatch(text ->
+        KubectlOutput.hasStoredObjects(text.head())
+            || (text.named() && KubectlOutput.isIn(text.head())))
         || saved.hasArchive();
   }
 
@@ -134,14 +133,13 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
     var collector = new ClusterCollector(key);
     var modified = new TreeSet<>(List.of(Instant.EPOCH));
     var unused =
-        input.anyMatch(
-            text -> {
-              if (text.named() || KubectlOutput.mayBeIn(text.head())) {
-                collector.read(text.name(), text.named(), text.content(), progress);
-                modified.add(text.modified());
-              }
-              return false;
-            });
+        input.anyMatch(text -> {
+          if (text.named() || KubectlOutput.mayBeIn(text.head())) {
+            collector.read(text.name(), text.named(), text.content(), progress);
+            modified.add(text.modified());
+          }
+          return false;
+        });
     input
         .unopened()
         .forEach(name -> collector.leaveOut("inner archives and unreadable files", name));
@@ -196,9 +194,8 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
       return Optional.of(FORBIDDEN);
     }
     return Optional.of("not served")
-        .filter(
-            any ->
-                ended.error().contains("doesn't have a resource type")
-                    || ended.error().contains("(NotFound)"));
+        .filter(any ->
+            ended.error().contains("doesn't have a resource type")
+                || ended.error().contains("(NotFound)"));
   }
 }

@@ -43,16 +43,14 @@ final class CustomHeaders {
   /** Returns the headers that may be sent; rejects those that would break a request. */
   static Map<String, String> checked(Map<String, String> headers) {
     var sent = new TreeMap<String, String>();
-    headers.forEach(
-        (name, value) -> {
-          if (!name.matches("[\\w!#$%&'*+.^`|~-]+") || !value.matches("[\\t\\P{Cntrl}]*")) {
-            throw new ImportException(
-                "the HTTP header \"" + name + "\" has an invalid name or value");
-          }
-          if (!RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
-            sent.put(name, value);
-          }
-        });
+    headers.forEach((name, value) -> {
+      if (!name.matches("[\\w!#$%&'*+.^`|~-]+") || !value.matches("[\\t\\P{Cntrl}]*")) {
+        throw new ImportException("the HTTP header \"" + name + "\" has an invalid name or value");
+      }
+      if (!RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+        sent.put(name, value);
+      }
+    });
     return sent;
   }
 }

@@ -99,11 +99,10 @@ public final class DockerHostOptions {
         context
             .or(() -> url.map(given -> DEFAULT_CONTEXT))
             .or(() -> variable(environment, "DOCKER_CONTEXT"))
-            .orElseGet(
-                () ->
-                    existing(directory.resolve("config.json"))
-                        .map(file -> json(file).text("currentContext"))
-                        .orElse(""));
+            .orElseGet(() ->
+                existing(directory.resolve("config.json"))
+                    .map(file -> json(file).text("currentContext"))
+                    .orElse(""));
     if (!name.isEmpty() && !name.equals(DEFAULT_CONTEXT)) {
       return ofContext(directory.resolve("contexts"), name, environment);
     }
@@ -140,12 +139,11 @@ public final class DockerHostOptions {
     var configured = new TreeMap<String, String>();
     try {
       existing(file)
-          .ifPresent(
-              found ->
-                  json(found)
-                      .at("HttpHeaders")
-                      .fields()
-                      .forEach((name, value) -> configured.put(name, String.valueOf(value))));
+          .ifPresent(found ->
+              json(found)
+                  .at("HttpHeaders")
+                  .fields()
+                  .forEach((name, value) -> configured.put(name, String.valueOf(value))));
     } catch (ImportException unreadable) {
       warnings.accept("warning: cannot read " + file + ", so its HttpHeaders are not sent");
       return Map.of();
@@ -166,11 +164,10 @@ public final class DockerHostOptions {
   private Path directory(Map<String, String> environment) {
     return config
         .or(() -> variable(environment, "DOCKER_CONFIG").map(Path::of))
-        .orElseGet(
-            () ->
-                Path.of(
-                    variable(environment, "HOME").orElseGet(() -> System.getProperty("user.home")),
-                    ".docker"));
+        .orElseGet(() ->
+            Path.of(
+                variable(environment, "HOME").orElseGet(() -> System.getProperty("user.home")),
+                ".docker"));
   }
 
   private static Optional<String> variable(Map<String, String> environment, String name) {
@@ -183,11 +180,10 @@ public final class DockerHostOptions {
         existing(contexts.resolve("meta").resolve(id).resolve("meta.json"))
             .map(file -> json(file).at("Endpoints", "docker"))
             .filter(found -> found.has("Host"))
-            .orElseThrow(
-                () ->
-                    new ImportException(
-                        "no Docker context \"%s\" in %s; docker context ls lists them"
-                            .formatted(name, contexts)));
+            .orElseThrow(() ->
+                new ImportException(
+                    "no Docker context \"%s\" in %s; docker context ls lists them"
+                        .formatted(name, contexts)));
     Path files = contexts.resolve("tls").resolve(id).resolve("docker");
     var secured =
         new ClientTls(

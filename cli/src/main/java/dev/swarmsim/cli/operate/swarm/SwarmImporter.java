@@ -122,13 +122,12 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
     HiddenValues values =
         Optional.of(capture.hidden())
             .filter(HiddenValues::canCompare)
-            .or(
-                () ->
-                    request
-                        .earlier()
-                        .flatMap(named -> earlier(request))
-                        .map(SwarmFile::hidden)
-                        .filter(HiddenValues::canCompare))
+            .or(() ->
+                request
+                    .earlier()
+                    .flatMap(named -> earlier(request))
+                    .map(SwarmFile::hidden)
+                    .filter(HiddenValues::canCompare))
             .orElseGet(ImportRequest::newKey);
     SwarmFile hidden = SwarmFile.hiding(capture, values);
     return request.forgetKey() ? hidden.with(hidden.capture().withoutKey()) : hidden;

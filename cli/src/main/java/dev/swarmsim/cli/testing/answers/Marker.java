@@ -177,9 +177,8 @@ final class Marker {
     }
     String time = VirtualTimes.clock(entry.check().timeNanos().orElseThrow());
     return goal.map(one -> (one.always() ? "lost at " + time : "not met") + ": " + one.text())
-        .orElseGet(
-            () ->
-                "\"%s\" failed at %s: %s"
-                    .formatted(entry.check().name(), time, Prose.oneLine(entry.check().detail())));
+        .orElseGet(() ->
+            "\"%s\" failed at %s: %s"
+                .formatted(entry.check().name(), time, Prose.oneLine(entry.check().detail())));
   }
 }

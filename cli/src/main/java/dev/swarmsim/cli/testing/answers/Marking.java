@@ -111,13 +111,12 @@ public final class Marking {
     String goals = Prose.count(exercise().goals().size(), "goal");
     String figures =
         mark.answer()
-            .map(
-                answer ->
-                    "%s%s, %s"
-                        .formatted(
-                            mark.met().map(met -> met.size() + " of " + goals + ", ").orElse(""),
-                            Prose.count(answer.lines().size(), "line"),
-                            Prose.count(answer.hints(), "hint")))
+            .map(answer ->
+                "%s%s, %s"
+                    .formatted(
+                        mark.met().map(met -> met.size() + " of " + goals + ", ").orElse(""),
+                        Prose.count(answer.lines().size(), "line"),
+                        Prose.count(answer.hints(), "hint")))
             .orElse("");
     sink.line(
         "%s %-24s %-34s %s"

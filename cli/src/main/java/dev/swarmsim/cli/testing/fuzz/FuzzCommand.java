@@ -235,12 +235,11 @@ public final class FuzzCommand extends CliCommand {
         return new SeedRange(first, first + A_BILLION - 1);
       }
       return SeedRange.parse(text)
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "\""
-                          + text
-                          + "\" is not a seed range such as 0..99999, or a 40-digit commit hash"));
+          .orElseThrow(() ->
+              new TypeConversionException(
+                  "\""
+                      + text
+                      + "\" is not a seed range such as 0..99999, or a 40-digit commit hash"));
     }
   }
 }

@@ -59,11 +59,9 @@ final class FuzzMerge {
       }
     }
     LogHeader header =
-        merged.orElseThrow(
-            () ->
-                new UserErrorException(
-                    ExitCode.USAGE,
-                    "--merge needs one or more result directories written by --out"));
+        merged.orElseThrow(() ->
+            new UserErrorException(
+                ExitCode.USAGE, "--merge needs one or more result directories written by --out"));
     return FuzzOutcome.of(
         tally,
         new CampaignReport.Invocation(tally, tally.wallNanos(), Optional.empty()),

@@ -22,11 +22,10 @@ final class FuzzStatus {
     var campaigns = new LinkedHashMap<ShardPlan, Map<Shard, ShardStatus>>();
     for (Path file : ResultFiles.of(named)) {
       ShardStatus.beside(file)
-          .ifPresent(
-              status ->
-                  campaigns
-                      .computeIfAbsent(status.plan().sibling(0), first -> new LinkedHashMap<>())
-                      .put(status.plan().shard(), status));
+          .ifPresent(status ->
+              campaigns
+                  .computeIfAbsent(status.plan().sibling(0), first -> new LinkedHashMap<>())
+                  .put(status.plan().shard(), status));
     }
     if (campaigns.isEmpty()) {
       throw new UserErrorException(

@@ -43,12 +43,11 @@ final class StoredRuns {
   /** Returns one message for each file with damaged lines. */
   List<String> problems() {
     return damaged.entrySet().stream()
-        .map(
-            file ->
-                file.getKey()
-                    + ": "
-                    + lines(file.getValue())
-                    + "; repeat the missing runs with fuzz --resume, then delete the damaged lines")
+        .map(file ->
+            file.getKey()
+                + ": "
+                + lines(file.getValue())
+                + "; repeat the missing runs with fuzz --resume, then delete the damaged lines")
         .toList();
   }
 

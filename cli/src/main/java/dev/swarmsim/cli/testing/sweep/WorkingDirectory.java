@@ -167,10 +167,9 @@ final class WorkingDirectory implements AutoCloseable {
     return Pattern.compile(
             "(?<=^|^-\\w|[\\s\"'=,:;<>(@]|file://)(" + paths + ")(?=$|[/\\s\"',:;)])")
         .matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    inUse.get(run).pathOf(spellings.get(found.group())).toString()));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                inUse.get(run).pathOf(spellings.get(found.group())).toString()));
   }
 
   /** Returns notes on what the trials have shared, and on the user's files that have changed. */

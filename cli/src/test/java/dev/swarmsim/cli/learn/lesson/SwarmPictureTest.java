@@ -29,16 +29,15 @@ class SwarmPictureTest {
   void noPictureIsWiderThanEightyCharacters() {
     List<NodeView> nodes =
         IntStream.rangeClosed(1, 9)
-            .mapToObj(
-                number ->
-                    new NodeView(
-                        "a-rather-long-name-" + number,
-                        number < 6,
-                        number % 3 != 0,
-                        number < 6 ? "pre-candidate" : "",
-                        1_000_000_000_000_000L,
-                        0,
-                        List.of("a-very-long-service-name.1", "web.2")))
+            .mapToObj(number ->
+                new NodeView(
+                    "a-rather-long-name-" + number,
+                    number < 6,
+                    number % 3 != 0,
+                    number < 6 ? "pre-candidate" : "",
+                    1_000_000_000_000_000L,
+                    0,
+                    List.of("a-very-long-service-name.1", "web.2")))
             .toList();
 
     assertTrue(picture.draw(nodes).stream().allMatch(line -> line.length() <= 80));

@@ -158,18 +158,9 @@ class SweepCommandTest {
     assumeDocker();
     List<String> passed =
         Stream.of("0/2", "1/2")
-            .map(
-                shard ->
-                    sweep(
-                        "--shard",
-                        shard,
-                        "--format",
-                        "json",
-                        "--",
-                        "docker",
-                        "volume",
-                        "create",
-                        "db"))
+            .map(shard ->
+                sweep(
+                    "--shard", shard, "--format", "json", "--", "docker", "volume", "create", "db"))
             .flatMap(result -> JsonView.of(Json.parse(result.out())).texts("passed").stream())
             .sorted()
             .toList();

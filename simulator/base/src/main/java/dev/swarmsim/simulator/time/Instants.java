@@ -26,12 +26,11 @@ public final class Instants {
     expireAt(
         queue
             .changes()
-            .expiryOf(
-                () -> {
-                  if (observer.getAsBoolean()) {
-                    observers.add(observer);
-                  }
-                }));
+            .expiryOf(() -> {
+              if (observer.getAsBoolean()) {
+                observers.add(observer);
+              }
+            }));
   }
 
   /** Schedules an action after all events and observers of a time. */

@@ -40,10 +40,9 @@ record DataChoice(
             .thenComparingInt(group -> group.isReached() ? 0 : guide.beforeContact(group).size())
             .thenComparingInt(group -> -group.reach().size());
     return inventory.groups().stream()
-        .filter(
-            group ->
-                inventory.committing().contains(group)
-                    || (!group.isReached() && canReturn(group, gone)))
+        .filter(group ->
+            inventory.committing().contains(group)
+                || (!group.isReached() && canReturn(group, gone)))
         .filter(group -> !isImpostor(group, gone))
         .min(byLoss);
   }

@@ -104,15 +104,14 @@ public record NodeInspector(ClusterView view, long originNanos) {
         hosts(raft.configuration().voters()),
         hosts(raft.configuration().learners()),
         raft.followers().stream()
-            .map(
-                other ->
-                    new RaftPage.FollowerPage(
-                        name(raft, other.id()),
-                        NodeStates.word(other.sending()),
-                        other.match(),
-                        other.next(),
-                        other.unanswered(),
-                        sinceOrigin(other.heardNanos() + droppedNanos)))
+            .map(other ->
+                new RaftPage.FollowerPage(
+                    name(raft, other.id()),
+                    NodeStates.word(other.sending()),
+                    other.match(),
+                    other.next(),
+                    other.unanswered(),
+                    sinceOrigin(other.heardNanos() + droppedNanos)))
             .toList(),
         sessions);
   }

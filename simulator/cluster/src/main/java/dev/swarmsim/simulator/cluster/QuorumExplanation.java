@@ -221,11 +221,10 @@ final class QuorumExplanation {
     }
     return cluster
         .writeObstacle()
-        .or(
-            () ->
-                group.leader().isEmpty()
-                    ? Optional.of(FactReason.Kind.NO_LEADER.of())
-                    : Optional.empty())
+        .or(() ->
+            group.leader().isEmpty()
+                ? Optional.of(FactReason.Kind.NO_LEADER.of())
+                : Optional.empty())
         .map(this::despiteQuorum)
         .orElseGet(this::ofWorkingGroup);
   }
@@ -271,19 +270,17 @@ final class QuorumExplanation {
   /** Counts the voters that take part, or will after the steps. */
   private long curable() {
     return inventory.dataOfVoters(group).stream()
-        .filter(
-            data ->
-                planner.absences(data, group).stream().allMatch(one -> one.remedy().isPresent()))
+        .filter(data ->
+            planner.absences(data, group).stream().allMatch(one -> one.remedy().isPresent()))
         .count();
   }
 
   private String revival() {
     long passing =
         group.reach().stream()
-            .filter(
-                name ->
-                    inventory.dataOfVoters(group).stream()
-                        .noneMatch(data -> data.machine().equals(name)))
+            .filter(name ->
+                inventory.dataOfVoters(group).stream()
+                    .noneMatch(data -> data.machine().equals(name)))
             .count();
     if (curable() + passing < group.need()) {
       return goals().map(goals -> goals + "; then ").orElse("") + withoutCommand();

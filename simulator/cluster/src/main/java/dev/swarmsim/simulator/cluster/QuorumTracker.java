@@ -120,10 +120,8 @@ public final class QuorumTracker {
       changed |=
           joining
               .entrySet()
-              .removeIf(
-                  voter ->
-                      hasRun(voter.getKey().id())
-                          || voter.getValue().untilNanos() <= step.timeNanos());
+              .removeIf(voter ->
+                  hasRun(voter.getKey().id()) || voter.getValue().untilNanos() <= step.timeNanos());
     }
     return changed && update();
   }
@@ -165,19 +163,18 @@ public final class QuorumTracker {
     kept = all.stream().filter(this::isKept).toList();
     var members = new ArrayList<QuorumMember>();
     all.forEach(member -> members.add(describe(member)));
-    joining.forEach(
-        (voter, join) ->
-            members.add(
-                new QuorumMember(
-                    host(voter, join.group()),
-                    voter.id(),
-                    QuorumMember.number(join.group()),
-                    QuorumMember.State.UP,
-                    false,
-                    0,
-                    LogPosition.ORIGIN,
-                    List.of(),
-                    1)));
+    joining.forEach((voter, join) ->
+        members.add(
+            new QuorumMember(
+                host(voter, join.group()),
+                voter.id(),
+                QuorumMember.number(join.group()),
+                QuorumMember.State.UP,
+                false,
+                0,
+                LogPosition.ORIGIN,
+                List.of(),
+                1)));
     members.sort(Comparator.comparing(QuorumMember::name, NaturalOrder.INSTANCE));
     groups = new RaftGroupTable(members, this::connected, this::standing);
     Quorum before = quorum;

@@ -30,10 +30,9 @@ public final class RaftGroupEvents {
       events.stepped(group, step);
       step.roleChange()
           .flatMap(changed -> roles.changed(step.node(), changed, leader(step, changed)))
-          .ifPresent(
-              text ->
-                  events.log(
-                      new RunLogLine(step.timeNanos(), RunLogLine.Kind.RAFT, step.node(), text)));
+          .ifPresent(text ->
+              events.log(
+                  new RunLogLine(step.timeNanos(), RunLogLine.Kind.RAFT, step.node(), text)));
     }
   }
 

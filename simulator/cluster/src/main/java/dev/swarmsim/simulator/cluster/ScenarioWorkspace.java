@@ -112,11 +112,8 @@ public final class ScenarioWorkspace implements Workspace {
       }
       return entries.stream()
           .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-          .map(
-              file ->
-                  root.relativize(file)
-                      .toString()
-                      .replace(root.getFileSystem().getSeparator(), "/"))
+          .map(file ->
+              root.relativize(file).toString().replace(root.getFileSystem().getSeparator(), "/"))
           .toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(

@@ -25,14 +25,13 @@ public final class ElectionRecorder {
   }
 
   public void started(String group, RaftStart start) {
-    groups.forEach(
-        (name, recorded) -> {
-          if (name.equals(group)) {
-            recorded.started(start);
-          } else {
-            recorded.startedElsewhere(start);
-          }
-        });
+    groups.forEach((name, recorded) -> {
+      if (name.equals(group)) {
+        recorded.started(start);
+      } else {
+        recorded.startedElsewhere(start);
+      }
+    });
   }
 
   public void stepped(String group, RaftStep step) {
@@ -90,14 +89,13 @@ public final class ElectionRecorder {
     text.detail(
         election
             .outcome()
-            .map(
-                outcome ->
-                    "%s after %s with %s: %s"
-                        .formatted(
-                            outcome.won() ? "won" : "lost",
-                            Quantities.duration(outcome.timeNanos() - election.startedNanos()),
-                            count,
-                            outcome.how()))
+            .map(outcome ->
+                "%s after %s with %s: %s"
+                    .formatted(
+                        outcome.won() ? "won" : "lost",
+                        Quantities.duration(outcome.timeNanos() - election.startedNanos()),
+                        count,
+                        outcome.how()))
             .orElse("still open with " + count));
   }
 

@@ -60,12 +60,11 @@ final class Elections {
 
   /** Handles the start of a member. A restart ends any election that it had started. */
   void started(RaftStart start) {
-    names.forEach(
-        (id, name) -> {
-          if (name.equals(start.node())) {
-            lastContact.remove(id);
-          }
-        });
+    names.forEach((id, name) -> {
+      if (name.equals(start.node())) {
+        lastContact.remove(id);
+      }
+    });
     abandon(start, "its daemon had stopped");
   }
 
@@ -161,15 +160,14 @@ final class Elections {
 
   private static boolean granted(RaftStep step, MemberId to) {
     return step.effects().stream()
-        .anyMatch(
-            effect ->
-                effect instanceof Effect.Send send
-                    && send.to().equals(to)
-                    && switch (send.message()) {
-                      case Message.VoteReply reply -> reply.granted();
-                      case Message.PreVoteReply reply -> reply.granted();
-                      default -> false;
-                    });
+        .anyMatch(effect ->
+            effect instanceof Effect.Send send
+                && send.to().equals(to)
+                && switch (send.message()) {
+                  case Message.VoteReply reply -> reply.granted();
+                  case Message.PreVoteReply reply -> reply.granted();
+                  default -> false;
+                });
   }
 
   private static String grantedBecause(RaftStep step, Ballot ballot) {
@@ -229,15 +227,14 @@ final class Elections {
           lastContact.put(self, new LeaderContact(step.timeNanos(), self));
         }
         latest(self)
-            .ifPresent(
-                open ->
-                    open.end(
-                        step.timeNanos(),
-                        false,
-                        changed
-                            .leader()
-                            .map(leader -> name(leader) + " leads term " + changed.term())
-                            .orElse("it received a message with term " + changed.term())));
+            .ifPresent(open ->
+                open.end(
+                    step.timeNanos(),
+                    false,
+                    changed
+                        .leader()
+                        .map(leader -> name(leader) + " leads term " + changed.term())
+                        .orElse("it received a message with term " + changed.term())));
       }
     }
   }
@@ -245,11 +242,10 @@ final class Elections {
   /** Ends a member's open election because it starts a new one. */
   private void close(RaftStep step, MemberId self, String ifPreVote) {
     latest(self)
-        .ifPresent(
-            open -> {
-              boolean won = open.preVote() && step.raft().role() == Effect.Role.CANDIDATE;
-              open.end(step.timeNanos(), won, open.preVote() ? ifPreVote : "no majority in time");
-            });
+        .ifPresent(open -> {
+          boolean won = open.preVote() && step.raft().role() == Effect.Role.CANDIDATE;
+          open.end(step.timeNanos(), won, open.preVote() ? ifPreVote : "no majority in time");
+        });
   }
 
   private Optional<Candidacy> latest(MemberId self) {
@@ -261,13 +257,11 @@ final class Elections {
   private void startElection(RaftStep step, MemberId self, long term, boolean preVote) {
     for (Member member : step.raft().configuration().voters()) {
       Optional.ofNullable(names.get(member.id()))
-          .ifPresent(
-              voter ->
-                  obstacles
-                      .apply(step.node(), voter)
-                      .ifPresent(
-                          why ->
-                              blocked.put(new Request(step.timeNanos(), step.node(), voter), why)));
+          .ifPresent(voter ->
+              obstacles
+                  .apply(step.node(), voter)
+                  .ifPresent(
+                      why -> blocked.put(new Request(step.timeNanos(), step.node(), voter), why)));
     }
     candidacies.add(
         new Candidacy(

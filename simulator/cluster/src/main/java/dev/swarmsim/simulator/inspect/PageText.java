@@ -54,11 +54,10 @@ public final class PageText {
         "%s at %s: %s, %s"
             .formatted(page.node(), VirtualTimes.clock(page.timeNanos()), page.machine(), role));
     page.swarm()
-        .ifPresent(
-            swarm -> {
-              fact("node", swarm.nodeId() + (swarm.locked() ? ", locked" : ""));
-              fact("managers", String.join(" ", swarm.managers()));
-            });
+        .ifPresent(swarm -> {
+          fact("node", swarm.nodeId() + (swarm.locked() ? ", locked" : ""));
+          fact("managers", String.join(" ", swarm.managers()));
+        });
     long offset = page.clockOffsetNanos();
     if (offset != 0) {
       fact("clock", Durations.format(Math.abs(offset)) + (offset > 0 ? " fast" : " slow"));
@@ -135,12 +134,11 @@ public final class PageText {
 
   private void agent() {
     page.agent()
-        .ifPresent(
-            agent -> {
-              lines.add("agent");
-              fact("session", agent.inSession() ? "yes" : "no");
-              fact("tasks", Integer.toString(agent.tasks()));
-            });
+        .ifPresent(agent -> {
+          lines.add("agent");
+          fact("session", agent.inSession() ? "yes" : "no");
+          fact("tasks", Integer.toString(agent.tasks()));
+        });
   }
 
   private void disk(DiskPage disk) {

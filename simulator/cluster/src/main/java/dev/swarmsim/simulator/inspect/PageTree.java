@@ -24,9 +24,8 @@ public final class PageTree {
         .ifPresent(
             store -> tree.put("store", map("objects", store.objects(), "tasks", store.tasks())));
     page.agent()
-        .ifPresent(
-            agent ->
-                tree.put("agent", map("inSession", agent.inSession(), "tasks", agent.tasks())));
+        .ifPresent(agent ->
+            tree.put("agent", map("inSession", agent.inSession(), "tasks", agent.tasks())));
     tree.put("disk", disk(page.disk()));
     tree.put("links", page.links().stream().map(PageTree::link).toList());
     tree.put("containers", page.containers().stream().map(PageTree::container).toList());
@@ -79,9 +78,8 @@ public final class PageTree {
   private static Object disk(DiskPage disk) {
     List<Object> files =
         disk.files().stream()
-            .<Object>map(
-                file ->
-                    map("path", file.path(), "bytes", file.bytes(), "unsynced", file.unsynced()))
+            .<Object>map(file ->
+                map("path", file.path(), "bytes", file.bytes(), "unsynced", file.unsynced()))
             .toList();
     return map(
         "bytes", disk.bytes(), "unsynced", disk.unsynced(), "syncs", disk.syncs(), "files", files);

@@ -25,20 +25,18 @@ public final class StoredFiles {
     var found = new ArrayList<Found>();
     files
         .snapshot("/")
-        .forEach(
-            (path, content) -> {
-              if (content.startsWith(mark)) {
-                found.add(new Found(path, "", content));
-              } else if (!FileContent.isText(content) || content.contains(mark)) {
-                entries(content)
-                    .forEach(
-                        (entry, text) -> {
-                          if (text.startsWith(mark)) {
-                            found.add(new Found(path, entry.substring(1), text));
-                          }
-                        });
-              }
-            });
+        .forEach((path, content) -> {
+          if (content.startsWith(mark)) {
+            found.add(new Found(path, "", content));
+          } else if (!FileContent.isText(content) || content.contains(mark)) {
+            entries(content)
+                .forEach((entry, text) -> {
+                  if (text.startsWith(mark)) {
+                    found.add(new Found(path, entry.substring(1), text));
+                  }
+                });
+          }
+        });
     return found;
   }
 

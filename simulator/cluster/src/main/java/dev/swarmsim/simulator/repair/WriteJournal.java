@@ -70,14 +70,13 @@ public final class WriteJournal {
   /** Returns the objects that exist in a version. */
   public Set<String> objects(DataVersion version) {
     var objects = new LinkedHashSet<String>();
-    writes.forEach(
-        (write, position) -> {
-          if (has(version, write.group(), position) && write.verb() == Verb.REMOVED) {
-            objects.remove(write.object());
-          } else if (has(version, write.group(), position)) {
-            objects.add(write.object());
-          }
-        });
+    writes.forEach((write, position) -> {
+      if (has(version, write.group(), position) && write.verb() == Verb.REMOVED) {
+        objects.remove(write.object());
+      } else if (has(version, write.group(), position)) {
+        objects.add(write.object());
+      }
+    });
     return objects;
   }
 

@@ -40,13 +40,12 @@ public record WorldChange(
         machines instanceof MachineMap now && earlier.machines instanceof MachineMap before
             ? now.differences(before)
             : Optional.empty();
-    return known.orElseGet(
-        () ->
-            Stream.concat(machines.keySet().stream(), earlier.machines.keySet().stream())
-                .distinct()
-                .sorted()
-                .filter(name -> machines.get(name) != earlier.machines.get(name))
-                .toList());
+    return known.orElseGet(() ->
+        Stream.concat(machines.keySet().stream(), earlier.machines.keySet().stream())
+            .distinct()
+            .sorted()
+            .filter(name -> machines.get(name) != earlier.machines.get(name))
+            .toList());
   }
 
   /** Returns whether a link is cut in this direction. */

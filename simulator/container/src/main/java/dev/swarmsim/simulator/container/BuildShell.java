@@ -40,22 +40,18 @@ public final class BuildShell {
     return CommandModel.script(process.getArgsList())
         .map(script -> Shell.evaluateAssuming(script, context))
         .filter(Shell::ended)
-        .map(
-            shell ->
-                new EngineContent.CommandResult(
-                    shell.status(),
-                    shell.nanos(),
-                    shell.lines().stream()
-                        .map(
-                            line ->
-                                new LogLine(
-                                    nowNanos + line.afterNanos(), line.text(), line.error()))
-                        .toList(),
-                    shell.files(),
-                    shell.assumed().stream().distinct().toList()))
-        .orElseGet(
-            () ->
-                new EngineContent.CommandResult(
-                    0, 0, List.of(), files, List.of(String.join(" ", process.getArgsList()))));
+        .map(shell ->
+            new EngineContent.CommandResult(
+                shell.status(),
+                shell.nanos(),
+                shell.lines().stream()
+                    .map(line ->
+                        new LogLine(nowNanos + line.afterNanos(), line.text(), line.error()))
+                    .toList(),
+                shell.files(),
+                shell.assumed().stream().distinct().toList()))
+        .orElseGet(() ->
+            new EngineContent.CommandResult(
+                0, 0, List.of(), files, List.of(String.join(" ", process.getArgsList()))));
   }
 }

@@ -98,15 +98,13 @@ final class CheckProcess {
     Map<String, String> now = processes.files();
     files.keySet().stream()
         .filter(path -> !now.containsKey(path))
-        .forEach(
-            path ->
-                waiting.apply(new FileChange(host.nowNanos(), FileChange.Kind.DELETE, path, "")));
-    now.forEach(
-        (path, text) -> {
-          if (!text.equals(files.get(path))) {
-            waiting.apply(new FileChange(host.nowNanos(), FileChange.Kind.WRITE, path, text));
-          }
-        });
+        .forEach(path ->
+            waiting.apply(new FileChange(host.nowNanos(), FileChange.Kind.DELETE, path, "")));
+    now.forEach((path, text) -> {
+      if (!text.equals(files.get(path))) {
+        waiting.apply(new FileChange(host.nowNanos(), FileChange.Kind.WRITE, path, text));
+      }
+    });
     files = now;
   }
 

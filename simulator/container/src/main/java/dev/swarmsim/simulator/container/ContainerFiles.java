@@ -62,9 +62,8 @@ public final class ContainerFiles {
    */
   public void write(SortedMap<String, String> written, List<String> removed) {
     var changes = new ArrayList<FileChange>();
-    written.forEach(
-        (path, text) ->
-            changes.add(new FileChange(host.nowNanos(), FileChange.Kind.WRITE, path, text)));
+    written.forEach((path, text) ->
+        changes.add(new FileChange(host.nowNanos(), FileChange.Kind.WRITE, path, text)));
     removed.forEach(
         path -> changes.add(new FileChange(host.nowNanos(), FileChange.Kind.DELETE, path, "")));
     for (FileChange change : changes) {
@@ -92,10 +91,8 @@ public final class ContainerFiles {
           && !mount.getVolume().getNoCopy()
           && host.files().isEmpty(HostFiles.volumePath(mount.getSource()))) {
         FileTrees.below(image.files(), FileTrees.resolve("/", mount.getTarget()))
-            .forEach(
-                (path, text) ->
-                    writeToHost(
-                        new FileChange(host.nowNanos(), FileChange.Kind.WRITE, path, text)));
+            .forEach((path, text) ->
+                writeToHost(new FileChange(host.nowNanos(), FileChange.Kind.WRITE, path, text)));
       }
     }
   }

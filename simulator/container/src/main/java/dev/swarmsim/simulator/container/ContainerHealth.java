@@ -55,10 +55,9 @@ final class ContainerHealth implements HealthProbe.Listener {
 
   void begin(Optional<HealthCheck> check, Function<String, RandomGenerator> random) {
     probe =
-        check.map(
-            known ->
-                new HealthProbe(
-                    known, HealthChecks.modelOf(behaviour), host, random.apply("health"), this));
+        check.map(known ->
+            new HealthProbe(
+                known, HealthChecks.modelOf(behaviour), host, random.apply("health"), this));
     probe.ifPresent(HealthProbe::begin);
   }
 

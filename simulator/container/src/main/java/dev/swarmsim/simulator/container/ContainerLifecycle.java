@@ -348,9 +348,8 @@ public final class ContainerLifecycle {
   public Optional<String> describeAssumption() {
     String outcome = assumesServer() ? "keeps running" : "succeeds after 1s";
     return assumption()
-        .map(
-            unknown ->
-                "swarmsim cannot run %s, and assumes that it %s".formatted(unknown, outcome));
+        .map(unknown ->
+            "swarmsim cannot run %s, and assumes that it %s".formatted(unknown, outcome));
   }
 
   /** Attaches a client to the main process's future output and returns its standard input. */
@@ -489,15 +488,14 @@ public final class ContainerLifecycle {
   public List<LogEntry> logEntries() {
     return container()
         .filter(known -> known.state() != Container.State.CREATED)
-        .map(
-            known ->
-                Logs.of(
-                    known,
-                    processes.commandModel(),
-                    program().startupLines(),
-                    behaviour,
-                    host.nowNanos(),
-                    kind -> random.apply("logs " + kind)))
+        .map(known ->
+            Logs.of(
+                known,
+                processes.commandModel(),
+                program().startupLines(),
+                behaviour,
+                host.nowNanos(),
+                kind -> random.apply("logs " + kind)))
         .orElse(List.of());
   }
 

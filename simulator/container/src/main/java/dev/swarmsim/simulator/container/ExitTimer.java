@@ -34,11 +34,10 @@ final class ExitTimer {
    */
   void adopt(Optional<PlannedExit> plan, long ageNanos, boolean recurs) {
     ending = plan;
-    plan.ifPresent(
-        end -> {
-          long overdue = recurs ? end.afterNanos() : NEVER_NANOS;
-          runFor(end, end.afterNanos() > ageNanos ? end.afterNanos() - ageNanos : overdue);
-        });
+    plan.ifPresent(end -> {
+      long overdue = recurs ? end.afterNanos() : NEVER_NANOS;
+      runFor(end, end.afterNanos() > ageNanos ? end.afterNanos() - ageNanos : overdue);
+    });
   }
 
   /** Reschedules the exit if the plan has changed. {@code ageNanos} is the time since the start. */

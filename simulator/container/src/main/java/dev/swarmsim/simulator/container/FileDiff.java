@@ -19,14 +19,13 @@ final class FileDiff {
   static List<ChangedFile> between(
       Map<String, String> before, Map<String, String> now, MountTable mounts) {
     var kinds = new TreeMap<String, Kind>();
-    now.forEach(
-        (path, text) -> {
-          if (!before.containsKey(path)) {
-            kinds.put(path, Kind.ADDED);
-          } else if (!before.get(path).equals(text)) {
-            kinds.put(path, Kind.MODIFIED);
-          }
-        });
+    now.forEach((path, text) -> {
+      if (!before.containsKey(path)) {
+        kinds.put(path, Kind.ADDED);
+      } else if (!before.get(path).equals(text)) {
+        kinds.put(path, Kind.MODIFIED);
+      }
+    });
     before.keySet().stream()
         .filter(path -> !now.containsKey(path))
         .forEach(path -> kinds.put(path, Kind.DELETED));

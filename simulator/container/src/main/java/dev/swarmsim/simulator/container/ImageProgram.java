@@ -116,14 +116,9 @@ public final class ImageProgram {
   void checkUnderInit(Map<String, String> files) {
     if (given.getInit()) {
       StartChecks.initFailure(created, image, () -> new TreeMap<>(files))
-          .ifPresent(
-              words ->
-                  modelled =
-                      configured().toBuilder()
-                          .clearCommand()
-                          .clearArgs()
-                          .addAllArgs(words)
-                          .build());
+          .ifPresent(words ->
+              modelled =
+                  configured().toBuilder().clearCommand().clearArgs().addAllArgs(words).build());
     }
   }
 
@@ -297,9 +292,8 @@ public final class ImageProgram {
         || CommandModel.words(given).stream()
             .anyMatch(word -> word.matches("(?s).*(/|\\.conf).*") || HiddenValues.isHidden(word))
         || given.getEnvList().stream()
-            .anyMatch(
-                entry ->
-                    entry.matches("(?s)[^=]*CONF[^=]*=.*")
-                        || HiddenValues.isHidden(entry.substring(entry.indexOf('=') + 1)));
+            .anyMatch(entry ->
+                entry.matches("(?s)[^=]*CONF[^=]*=.*")
+                    || HiddenValues.isHidden(entry.substring(entry.indexOf('=') + 1)));
   }
 }

@@ -45,14 +45,13 @@ record PlannedExit(long afterNanos, int code, boolean outOfMemory) {
       Behaviour behaviour, long startedNanos, Supplier<RandomGenerator> stream) {
     return behaviour
         .memory()
-        .map(
-            memory -> {
-              RandomGenerator random = stream.get();
-              if (!behaviour.exits().isEmpty()) {
-                var unused = drawExit(behaviour, startedNanos, random);
-              }
-              return new MemoryUse(memory, startedNanos, memory.every().draw(random));
-            });
+        .map(memory -> {
+          RandomGenerator random = stream.get();
+          if (!behaviour.exits().isEmpty()) {
+            var unused = drawExit(behaviour, startedNanos, random);
+          }
+          return new MemoryUse(memory, startedNanos, memory.every().draw(random));
+        });
   }
 
   private static Optional<PlannedExit> drawExit(

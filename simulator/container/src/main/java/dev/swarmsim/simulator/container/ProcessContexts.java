@@ -140,9 +140,8 @@ nobody:x:65534:65534:nobody:/home:/bin/false
       ContainerSpec.Builder all = spec.toBuilder();
       tmpfs
           .keySet()
-          .forEach(
-              target ->
-                  all.addMountsBuilder().setType(Mount.Type.TMPFS).setTarget(target.toString()));
+          .forEach(target ->
+              all.addMountsBuilder().setType(Mount.Type.TMPFS).setTarget(target.toString()));
       return MountTable.of(all.build());
     }
     return MountTable.of(spec);

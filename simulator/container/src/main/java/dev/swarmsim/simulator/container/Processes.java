@@ -402,14 +402,13 @@ final class Processes {
     foreignChanges.clear();
     network.clear();
     sigtermNanos = Long.MAX_VALUE;
-    filesAtExit.ifPresent(
-        last -> {
-          sent.clear();
-          files.clear();
-          files.putAll(last);
-          // The daemon writes the hosts file again.
-          files.remove("/etc/hosts");
-        });
+    filesAtExit.ifPresent(last -> {
+      sent.clear();
+      files.clear();
+      files.putAll(last);
+      // The daemon writes the hosts file again.
+      files.remove("/etc/hosts");
+    });
     filesAtExit = Optional.empty();
     mount();
     List.copyOf(attached).forEach(Attachment::begin);

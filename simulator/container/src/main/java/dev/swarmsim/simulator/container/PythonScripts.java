@@ -39,12 +39,11 @@ final class PythonScripts {
         .map(path -> files.get(FileTrees.resolve(directory, path)))
         .map(script -> script.lines().map(STATEMENT::matcher).toList())
         .filter(lines -> lines.stream().allMatch(Matcher::matches))
-        .map(
-            lines ->
-                List.of(
-                    "sh",
-                    "-c",
-                    lines.stream().map(PythonScripts::command).collect(Collectors.joining("\n"))));
+        .map(lines ->
+            List.of(
+                "sh",
+                "-c",
+                lines.stream().map(PythonScripts::command).collect(Collectors.joining("\n"))));
   }
 
   private static String command(Matcher statement) {

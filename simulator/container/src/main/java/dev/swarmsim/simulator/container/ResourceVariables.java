@@ -20,9 +20,8 @@ final class ResourceVariables {
       byKind.merge(unit.getKind(), value, (first, next) -> first + "," + next);
     }
     return byKind.entrySet().stream()
-        .map(
-            kind ->
-                "DOCKER_RESOURCE_" + kind.getKey().toUpperCase(Locale.ROOT) + "=" + kind.getValue())
+        .map(kind ->
+            "DOCKER_RESOURCE_" + kind.getKey().toUpperCase(Locale.ROOT) + "=" + kind.getValue())
         .toList();
   }
 }

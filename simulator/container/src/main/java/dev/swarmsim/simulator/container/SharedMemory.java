@@ -82,13 +82,11 @@ public final class SharedMemory {
     users.keySet().stream()
         .filter(container -> container.oomScoreAdjustment() > NEVER_KILLED)
         .max(
-            Comparator.comparingLong(
-                container ->
-                    users.get(container).bytesAt(now)
-                        + container.oomScoreAdjustment() * (total / 1000)))
-        .ifPresent(
-            victim ->
-                victim.killForMemory(
-                    new Kill(users.get(victim).bytesAt(now), users.size(), neededAt(now), total)));
+            Comparator.comparingLong(container ->
+                users.get(container).bytesAt(now)
+                    + container.oomScoreAdjustment() * (total / 1000)))
+        .ifPresent(victim ->
+            victim.killForMemory(
+                new Kill(users.get(victim).bytesAt(now), users.size(), neededAt(now), total)));
   }
 }

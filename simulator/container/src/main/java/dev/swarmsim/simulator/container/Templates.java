@@ -85,9 +85,8 @@ public final class Templates {
       volume
           .getDriver()
           .getOptionsMap()
-          .forEach(
-              (key, value) ->
-                  mount.getVolumeBuilder().getDriverBuilder().putOptions(key, text(value)));
+          .forEach((key, value) ->
+              mount.getVolumeBuilder().getDriverBuilder().putOptions(key, text(value)));
       spec.setMounts(
           i,
           mount.setSource(fill.apply(mount.getSource())).setTarget(fill.apply(mount.getTarget())));

@@ -111,10 +111,8 @@ public final class ActiveContainers {
   public Stream<PortConfig> bindings(HostModePort port) {
     return byHostPort.getOrDefault(port, List.of()).stream()
         .flatMap(holder -> indexed.get(holder).hostPorts().stream())
-        .filter(
-            bound ->
-                bound.getPublishedPort() == port.number()
-                    && bound.getProtocol() == port.protocol());
+        .filter(bound ->
+            bound.getPublishedPort() == port.number() && bound.getProtocol() == port.protocol());
   }
 
   /** Passes each network id and address, without prefix length. */

@@ -123,21 +123,20 @@ final class LocalIpam {
   private static void checkReserved(IpamConfig config, Cidr subnet, String gateway) {
     var taken = new ArrayList<>(List.of(gateway));
     new TreeMap<>(config.getReservedMap())
-        .forEach(
-            (name, address) -> {
-              if (!subnet.contains(address)) {
-                throw new EngineException(
-                    403,
-                    "auxiliary address: (%s:%s) must belong to the master pool: %s"
-                        .formatted(name, address, subnet));
-              }
-              if (taken.contains(address)) {
-                throw new EngineException(
-                    500,
-                    "failed to allocate secondary ip address (%s:%s): Address already in use"
-                        .formatted(name, address));
-              }
-              taken.add(address);
-            });
+        .forEach((name, address) -> {
+          if (!subnet.contains(address)) {
+            throw new EngineException(
+                403,
+                "auxiliary address: (%s:%s) must belong to the master pool: %s"
+                    .formatted(name, address, subnet));
+          }
+          if (taken.contains(address)) {
+            throw new EngineException(
+                500,
+                "failed to allocate secondary ip address (%s:%s): Address already in use"
+                    .formatted(name, address));
+          }
+          taken.add(address);
+        });
   }
 }

@@ -195,16 +195,13 @@ public final class LocalNetworks {
     NetworkSpec source =
         own.stream()
             .map(Network::getSpec)
-            .filter(
-                other ->
-                    other.getConfigOnly()
-                        && other.getAnnotations().getName().equals(spec.getConfigFrom()))
+            .filter(other ->
+                other.getConfigOnly()
+                    && other.getAnnotations().getName().equals(spec.getConfigFrom()))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new EngineException(
-                        404,
-                        "configuration network \"" + spec.getConfigFrom() + "\" does not exist"));
+            .orElseThrow(() ->
+                new EngineException(
+                    404, "configuration network \"" + spec.getConfigFrom() + "\" does not exist"));
     var configured = spec.toBuilder().setIpv6(source.getIpv6()).setIpam(source.getIpam());
     configured.getAnnotationsBuilder().putAllLabels(source.getAnnotations().getLabelsMap());
     configured.getDriverBuilder().putAllOptions(source.getDriver().getOptionsMap());
@@ -269,14 +266,13 @@ public final class LocalNetworks {
 
   /** Removes the detached overlays that are no longer in use. */
   public void releaseLeaving(Predicate<String> used) {
-    leaving.removeIf(
-        id -> {
-          boolean over = !used.test(id);
-          if (over) {
-            overlays.remove(id);
-          }
-          return over;
-        });
+    leaving.removeIf(id -> {
+      boolean over = !used.test(id);
+      if (over) {
+        overlays.remove(id);
+      }
+      return over;
+    });
   }
 
   /** Creates the gateway bridge, unless it exists, when the node joins a swarm. */

@@ -101,11 +101,10 @@ public final class RemoteServers {
     }
     if (isDown(Kind.LOG_COLLECTOR)) {
       CollectorErrors.whenRejected(ContainerSettings.of(container))
-          .ifPresent(
-              error -> {
-                count(Kind.LOG_COLLECTOR);
-                throw new EngineException(500, "failed to initialize logging driver: " + error);
-              });
+          .ifPresent(error -> {
+            count(Kind.LOG_COLLECTOR);
+            throw new EngineException(500, "failed to initialize logging driver: " + error);
+          });
     }
   }
 
@@ -117,12 +116,10 @@ public final class RemoteServers {
     return container.task().getSpec().getContainer().getMountsList().stream()
         .filter(mount -> mount.getType() == Mount.Type.VOLUME)
         .flatMap(mount -> volumes.of(mount.getSource()).stream())
-        .filter(
-            volume ->
-                NfsExport.of(volume)
-                    .filter(
-                        export -> isDown(Kind.NFS) || lost.test(export.server(), NfsExport.PORT))
-                    .isPresent())
+        .filter(volume ->
+            NfsExport.of(volume)
+                .filter(export -> isDown(Kind.NFS) || lost.test(export.server(), NfsExport.PORT))
+                .isPresent())
         .toList();
   }
 
@@ -144,13 +141,12 @@ public final class RemoteServers {
         block(lifecycle, waiting.remove(lifecycle), false);
       }
     }
-    affected.forEach(
-        (lifecycle, soft) -> {
-          if (waiting.putIfAbsent(lifecycle, soft) == null) {
-            count(Kind.NFS);
-            block(lifecycle, soft, true);
-          }
-        });
+    affected.forEach((lifecycle, soft) -> {
+      if (waiting.putIfAbsent(lifecycle, soft) == null) {
+        count(Kind.NFS);
+        block(lifecycle, soft, true);
+      }
+    });
   }
 
   private static void block(ContainerLifecycle lifecycle, boolean soft, boolean now) {

@@ -117,13 +117,12 @@ public final class StandaloneContainers {
             });
     own.lifecycle().onChange(() -> active.update(own.lifecycle()));
     return own.create(platform.command(plan.task()))
-        .thenApply(
-            done -> {
-              containers.put(own.container().id(), own);
-              byName.put(own.container().name(), own);
-              countImage(own, 1);
-              return own;
-            });
+        .thenApply(done -> {
+          containers.put(own.container().id(), own);
+          byName.put(own.container().name(), own);
+          countImage(own, 1);
+          return own;
+        });
   }
 
   /** Returns all standalone containers, oldest first. */

@@ -70,12 +70,11 @@ final class ContainerEndpoints {
   private CompletableFuture<Network> lookUp(String reference, String name) {
     return networks
         .identify(reference)
-        .handle(
-            (found, missing) -> {
-              var unknown = Network.newBuilder();
-              unknown.getSpecBuilder().getAnnotationsBuilder().setName(name);
-              return missing == null ? found.network() : unknown.build();
-            });
+        .handle((found, missing) -> {
+          var unknown = Network.newBuilder();
+          unknown.getSpecBuilder().getAnnotationsBuilder().setName(name);
+          return missing == null ? found.network() : unknown.build();
+        });
   }
 
   /** Returns the container with an endpoint added, or in place of the one with the given name. */
@@ -142,17 +141,11 @@ final class ContainerEndpoints {
       if (!isLocal(attachment.getNetwork())) {
         done =
             done.thenCompose(unused -> lookUp(reference(name, settings), name))
-                .thenAccept(
-                    found ->
-                        own.edit(
-                            known ->
-                                own.lifecycle().isActive() || indexOf(known, name) < 0
-                                    ? known
-                                    : with(
-                                        known,
-                                        name,
-                                        attachment(found, settings).build(),
-                                        settings)));
+                .thenAccept(found ->
+                    own.edit(known ->
+                        own.lifecycle().isActive() || indexOf(known, name) < 0
+                            ? known
+                            : with(known, name, attachment(found, settings).build(), settings)));
       }
     }
     return done;
@@ -251,9 +244,8 @@ final class ContainerEndpoints {
             !ipam.text(version).isEmpty()
                 && network.getSpec().getIpam().getConfigsList().stream()
                     .map(IpamConfig::getSubnet)
-                    .noneMatch(
-                        subnet ->
-                            !subnet.isEmpty() && subnet.contains(":") == version.contains("6")),
+                    .noneMatch(subnet ->
+                        !subnet.isEmpty() && subnet.contains(":") == version.contains("6")),
             "user specified IP address is supported only when connecting to networks with user"
                 + " configured subnets");
       }

@@ -62,9 +62,7 @@ public final class ContainerEvents {
     host.containers()
         .tasks()
         .of(taskId)
-        .ifPresent(
-            container ->
-                events.publish(
-                    container, action, extra.isEmpty() ? Map.of() : Map.of(extra, value)));
+        .ifPresent(container ->
+            events.publish(container, action, extra.isEmpty() ? Map.of() : Map.of(extra, value)));
   }
 }

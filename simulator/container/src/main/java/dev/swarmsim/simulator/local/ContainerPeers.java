@@ -162,18 +162,16 @@ final class ContainerPeers {
         task.getSpecBuilder().getContainerBuilder().clearEnv().clearHosts();
     settings
         .sharedWith("NetworkMode")
-        .ifPresent(
-            id -> {
-              Container owner = find(id);
-              if (!owner.state().alive()) {
-                throw new EngineException(
-                    409, "cannot join network of a non running container: " + id);
-              }
-              ContainerSpec shared = owner.task().getSpec().getContainer();
-              spec.setHostname(hostname(owner))
-                  .addAllHosts(shared.getHostsList())
-                  .setDns(shared.getDns());
-            });
+        .ifPresent(id -> {
+          Container owner = find(id);
+          if (!owner.state().alive()) {
+            throw new EngineException(409, "cannot join network of a non running container: " + id);
+          }
+          ContainerSpec shared = owner.task().getSpec().getContainer();
+          spec.setHostname(hostname(owner))
+              .addAllHosts(shared.getHostsList())
+              .setDns(shared.getDns());
+        });
     spec.addAllHosts(requested.getHostsList());
     if (plan.networks().containsKey(BRIDGE)) {
       LegacyLink.of(plan).forEach(link -> link(container, link, spec));
@@ -182,10 +180,9 @@ final class ContainerPeers {
     settings.sharedWith("IpcMode").ifPresent(this::requireIpc);
     settings
         .sharedWith("PidMode")
-        .ifPresent(
-            id ->
-                requireRunning(
-                    find(id, 500, "cannot join PID of a non running container: " + id + ": "), ""));
+        .ifPresent(id ->
+            requireRunning(
+                find(id, 500, "cannot join PID of a non running container: " + id + ": "), ""));
     own.edit(known -> known.with(task.build()));
   }
 
@@ -299,9 +296,8 @@ final class ContainerPeers {
     List<LegacyLink> before = LegacyLink.of(plan);
     List<LegacyLink> after = before.stream().flatMap(link -> change.apply(link).stream()).toList();
     if (!after.equals(before)) {
-      parent.edit(
-          known ->
-              known.with(plan.withHost("Links", after.stream().map(LegacyLink::text).toList())));
+      parent.edit(known ->
+          known.with(plan.withHost("Links", after.stream().map(LegacyLink::text).toList())));
     }
     return !after.equals(before);
   }

@@ -81,11 +81,10 @@ public final class ContainerServers {
     return !site.isEmpty()
         && site.values().stream().noneMatch(FileContent::isOmitted)
         && files.keySet().stream()
-            .noneMatch(
-                path ->
-                    path.endsWith(".conf")
-                        ? !path.equals("/etc/resolv.conf")
-                        : path.startsWith("/etc/nginx/"));
+            .noneMatch(path ->
+                path.endsWith(".conf")
+                    ? !path.equals("/etc/resolv.conf")
+                    : path.startsWith("/etc/nginx/"));
   }
 
   /** Returns the response to a request; empty if the container does not speak HTTP. */
@@ -111,9 +110,8 @@ public final class ContainerServers {
     try {
       return RegistryProcess.of(route.container())
           .filter(registry -> registry.port() == route.port())
-          .map(
-              registry ->
-                  registry.handle(request).unlessCached(headers.getOrDefault("if-none-match", "")))
+          .map(registry ->
+              registry.handle(request).unlessCached(headers.getOrDefault("if-none-match", "")))
           .map(response -> reply(response.status(), response.headers(), response.body()))
           .or(() -> document(route.container(), request.path()))
           .orElseGet(() -> identity(route));
@@ -136,17 +134,14 @@ public final class ContainerServers {
     return Optional.ofNullable(DOCUMENT_ROOTS.get(container.program().repository()))
         .map(root -> FileTrees.moved(container.files().all(), root, "/"))
         .filter(site -> !site.isEmpty())
-        .map(
-            site -> {
-              String name = FileTrees.resolve("/", path);
-              String file = site.containsKey(name) ? name : FileTrees.resolve(name, "index.html");
-              return site.containsKey(file)
-                  ? reply(
-                      200,
-                      Map.of("Content-Type", contentType(file, site.get(file))),
-                      site.get(file))
-                  : HttpReply.text(404, "404 Not Found\n");
-            });
+        .map(site -> {
+          String name = FileTrees.resolve("/", path);
+          String file = site.containsKey(name) ? name : FileTrees.resolve(name, "index.html");
+          return site.containsKey(file)
+              ? reply(
+                  200, Map.of("Content-Type", contentType(file, site.get(file))), site.get(file))
+              : HttpReply.text(404, "404 Not Found\n");
+        });
   }
 
   private static String contentType(String file, String content) {

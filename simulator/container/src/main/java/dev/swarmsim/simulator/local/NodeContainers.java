@@ -136,28 +136,27 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<String> create(ContainerPlan plan) {
-    return operations.submitAsync(
-        () -> {
-          ContainerPlan named = plan.name().isEmpty() ? plan.named(own().freeName()) : plan;
-          creating.values().removeIf(CompletableFuture::isDone);
-          CompletableFuture<String> earlier = creating.get(named.name());
-          if (earlier != null) {
-            // The name is free again if the earlier creation fails.
-            return earlier.handle((id, failure) -> plan).thenCompose(this::create);
-          }
-          var checks = CreateChecks.of(named, containers().platform().plan());
-          checks.beforeImage(containers().platform().files());
-          ContainerPlan shared = peers.withNamespaces(named);
-          checks.withImage(image(named.task().getSpec().getContainer().getImage()));
-          checkName(named.name());
-          CompletableFuture<String> created =
-              endpoints
-                  .planned(completed(peers.withLinks(peers.withVolumesFrom(shared))))
-                  .thenCompose(own()::create)
-                  .thenApply(made -> made.container().id());
-          creating.put(named.name(), created);
-          return created;
-        });
+    return operations.submitAsync(() -> {
+      ContainerPlan named = plan.name().isEmpty() ? plan.named(own().freeName()) : plan;
+      creating.values().removeIf(CompletableFuture::isDone);
+      CompletableFuture<String> earlier = creating.get(named.name());
+      if (earlier != null) {
+        // The name is free again if the earlier creation fails.
+        return earlier.handle((id, failure) -> plan).thenCompose(this::create);
+      }
+      var checks = CreateChecks.of(named, containers().platform().plan());
+      checks.beforeImage(containers().platform().files());
+      ContainerPlan shared = peers.withNamespaces(named);
+      checks.withImage(image(named.task().getSpec().getContainer().getImage()));
+      checkName(named.name());
+      CompletableFuture<String> created =
+          endpoints
+              .planned(completed(peers.withLinks(peers.withVolumesFrom(shared))))
+              .thenCompose(own()::create)
+              .thenApply(made -> made.container().id());
+      creating.put(named.name(), created);
+      return created;
+    });
   }
 
   /** Creates the volumes of a plan, names the anonymous ones, and sets the default host name. */
@@ -211,44 +210,40 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Boolean> start(String reference) {
-    return operations.submitAsync(
-        () -> {
-          StandaloneContainer container = own(reference, "start");
-          return switch (container.container().state()) {
-            case RUNNING -> CompletableFuture.completedFuture(false);
-            case PAUSED -> CompletableFuture.failedFuture(ContainerErrors.startsPaused());
-            case CREATED, RESTARTING, EXITED ->
-                endpoints
-                    .refresh(container)
-                    .thenCompose(found -> container.start())
-                    .thenApply(done -> true);
-          };
-        });
+    return operations.submitAsync(() -> {
+      StandaloneContainer container = own(reference, "start");
+      return switch (container.container().state()) {
+        case RUNNING -> CompletableFuture.completedFuture(false);
+        case PAUSED -> CompletableFuture.failedFuture(ContainerErrors.startsPaused());
+        case CREATED, RESTARTING, EXITED ->
+            endpoints
+                .refresh(container)
+                .thenCompose(found -> container.start())
+                .thenApply(done -> true);
+      };
+    });
   }
 
   // ---- Stop and remove
 
   @Override
   public CompletableFuture<Boolean> stop(String reference, OptionalLong graceNanos) {
-    return operations.submitAsync(
-        () -> {
-          HostContainer found = containers().find(reference);
-          Container before = found.container();
-          if (!before.state().alive() && before.state() != Container.State.RESTARTING) {
-            return CompletableFuture.completedFuture(false);
-          }
-          long grace =
-              graceNanos.orElse(
-                  Defaults.stopGracePeriodNanos(before.task().getSpec().getContainer()));
-          events.publish(before, "kill", Map.of("signal", Signal.stopping(found.lifecycle())));
-          return found
-              .stop(grace)
-              .thenApply(
-                  code -> {
-                    events.publish(before, "stop", Map.of());
-                    return true;
-                  });
-        });
+    return operations.submitAsync(() -> {
+      HostContainer found = containers().find(reference);
+      Container before = found.container();
+      if (!before.state().alive() && before.state() != Container.State.RESTARTING) {
+        return CompletableFuture.completedFuture(false);
+      }
+      long grace =
+          graceNanos.orElse(Defaults.stopGracePeriodNanos(before.task().getSpec().getContainer()));
+      events.publish(before, "kill", Map.of("signal", Signal.stopping(found.lifecycle())));
+      return found
+          .stop(grace)
+          .thenApply(code -> {
+            events.publish(before, "stop", Map.of());
+            return true;
+          });
+    });
   }
 
   @Override
@@ -267,25 +262,22 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Void> kill(String reference, String signal) {
-    return operations.submit(
-        () -> {
-          Signal sent = Signal.of(signal).orElseThrow(() -> ContainerErrors.badSignal(signal));
-          HostContainer found;
-          try {
-            found = containers().find(reference);
-          } catch (EngineException missing) {
-            throw new EngineException(
-                missing.status(),
-                "Cannot kill container: " + reference + ": " + missing.getMessage());
-          }
-          if (!found.container().state().alive()) {
-            throw EngineErrors.notRunning(reference);
-          }
-          events.publish(
-              found.container(), "kill", Map.of("signal", Integer.toString(sent.number())));
-          send(found, sent);
-          return null;
-        });
+    return operations.submit(() -> {
+      Signal sent = Signal.of(signal).orElseThrow(() -> ContainerErrors.badSignal(signal));
+      HostContainer found;
+      try {
+        found = containers().find(reference);
+      } catch (EngineException missing) {
+        throw new EngineException(
+            missing.status(), "Cannot kill container: " + reference + ": " + missing.getMessage());
+      }
+      if (!found.container().state().alive()) {
+        throw EngineErrors.notRunning(reference);
+      }
+      events.publish(found.container(), "kill", Map.of("signal", Integer.toString(sent.number())));
+      send(found, sent);
+      return null;
+    });
   }
 
   private static void send(HostContainer container, Signal signal) {
@@ -302,38 +294,35 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Void> pause(String reference, boolean paused) {
-    return operations.submit(
-        () -> {
-          HostContainer found = containers().find(reference);
-          Container before = found.container();
-          if (!before.state().alive()) {
-            throw ContainerErrors.notRunning(before);
-          }
-          if (paused == (before.state() == Container.State.PAUSED)) {
-            throw ContainerErrors.pausedAlready(before, paused);
-          }
-          found.lifecycle().pause(paused);
-          events.publish(before, paused ? "pause" : "unpause", Map.of());
-          return null;
-        });
+    return operations.submit(() -> {
+      HostContainer found = containers().find(reference);
+      Container before = found.container();
+      if (!before.state().alive()) {
+        throw ContainerErrors.notRunning(before);
+      }
+      if (paused == (before.state() == Container.State.PAUSED)) {
+        throw ContainerErrors.pausedAlready(before, paused);
+      }
+      found.lifecycle().pause(paused);
+      events.publish(before, paused ? "pause" : "unpause", Map.of());
+      return null;
+    });
   }
 
   @Override
   public CompletableFuture<Void> remove(String reference, boolean force, boolean volumes) {
-    return operations.submit(
-        () -> {
-          removal.remove(containers().find(reference), force, volumes);
-          return null;
-        });
+    return operations.submit(() -> {
+      removal.remove(containers().find(reference), force, volumes);
+      return null;
+    });
   }
 
   @Override
   public CompletableFuture<Void> unlink(String name) {
-    return operations.submit(
-        () -> {
-          peers.unlink(name);
-          return null;
-        });
+    return operations.submit(() -> {
+      peers.unlink(name);
+      return null;
+    });
   }
 
   @Override
@@ -343,23 +332,20 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Integer> end(String reference, Until until) {
-    return operations.submitAsync(
-        () -> {
-          HostContainer found = containers().find(reference);
-          Container now = found.container();
-          return switch (until) {
-            case NOT_RUNNING -> now.state().alive() ? found.lifecycle().nextEnd() : exitCode(now);
-            case NEXT_EXIT -> found.lifecycle().nextEnd();
-            case REMOVED -> {
-              if (found instanceof StandaloneContainer own) {
-                yield own.removal().thenApply(gone -> own.container().exitCode());
-              }
-              yield now.state() == Container.State.EXITED
-                  ? exitCode(now)
-                  : found.lifecycle().nextEnd();
-            }
-          };
-        });
+    return operations.submitAsync(() -> {
+      HostContainer found = containers().find(reference);
+      Container now = found.container();
+      return switch (until) {
+        case NOT_RUNNING -> now.state().alive() ? found.lifecycle().nextEnd() : exitCode(now);
+        case NEXT_EXIT -> found.lifecycle().nextEnd();
+        case REMOVED -> {
+          if (found instanceof StandaloneContainer own) {
+            yield own.removal().thenApply(gone -> own.container().exitCode());
+          }
+          yield now.state() == Container.State.EXITED ? exitCode(now) : found.lifecycle().nextEnd();
+        }
+      };
+    });
   }
 
   private static CompletableFuture<Integer> exitCode(Container ended) {
@@ -394,63 +380,59 @@ public final class NodeContainers implements EngineContainers {
 
   @Override
   public CompletableFuture<Void> rename(String reference, String name) {
-    return operations.submit(
-        () -> {
-          StandaloneContainer container = own(reference, "rename");
-          String before = container.container().name();
-          if (name.equals(before)) {
-            throw new EngineException(
-                400, "Renaming a container with the same name as its current name");
-          }
-          try {
-            if (!name.matches(NAME)) {
-              throw ContainerErrors.badName("/" + name);
-            }
-            checkName(name);
-          } catch (EngineException invalid) {
-            throw new EngineException(
-                invalid.status(), "Error when allocating new name: " + invalid.getMessage());
-          }
-          own().rename(container, name);
-          peers.relink(before, Optional.of(name));
-          events.publish(container.container(), "rename", Map.of("oldName", "/" + before));
-          return null;
-        });
+    return operations.submit(() -> {
+      StandaloneContainer container = own(reference, "rename");
+      String before = container.container().name();
+      if (name.equals(before)) {
+        throw new EngineException(
+            400, "Renaming a container with the same name as its current name");
+      }
+      try {
+        if (!name.matches(NAME)) {
+          throw ContainerErrors.badName("/" + name);
+        }
+        checkName(name);
+      } catch (EngineException invalid) {
+        throw new EngineException(
+            invalid.status(), "Error when allocating new name: " + invalid.getMessage());
+      }
+      own().rename(container, name);
+      peers.relink(before, Optional.of(name));
+      events.publish(container.container(), "rename", Map.of("oldName", "/" + before));
+      return null;
+    });
   }
 
   @Override
   public CompletableFuture<Void> update(
       String reference, Optional<ContainerPlan.Restart> restart, Map<String, Object> changes) {
-    return operations.submit(
-        () -> {
-          StandaloneContainer container = own(reference, "update");
-          Container before = container.container();
-          UpdateChecks.run(new JsonView(changes), before, containers().platform().plan());
-          ContainerPlan plan = before.own().orElseThrow();
-          var all = new LinkedHashMap<>(plan.host());
-          all.put("MemorySwap", ContainerSettings.swapBytes(new JsonView(all)));
-          all.putAll(changes);
-          Task.Builder task = before.task().toBuilder();
-          task.getSpecBuilder()
-              .getLimitsBuilder()
-              .setMemoryBytes(new JsonView(all).number("Memory"))
-              .setNanoCpus(new JsonView(all).number("NanoCpus"));
-          container.edit(
-              known ->
-                  known.with(plan.with(restart.orElse(plan.restart()), all)).with(task.build()));
-          container.lifecycle().rescheduleExit();
-          events.publish(container.container(), "update", Map.of());
-          return null;
-        });
+    return operations.submit(() -> {
+      StandaloneContainer container = own(reference, "update");
+      Container before = container.container();
+      UpdateChecks.run(new JsonView(changes), before, containers().platform().plan());
+      ContainerPlan plan = before.own().orElseThrow();
+      var all = new LinkedHashMap<>(plan.host());
+      all.put("MemorySwap", ContainerSettings.swapBytes(new JsonView(all)));
+      all.putAll(changes);
+      Task.Builder task = before.task().toBuilder();
+      task.getSpecBuilder()
+          .getLimitsBuilder()
+          .setMemoryBytes(new JsonView(all).number("Memory"))
+          .setNanoCpus(new JsonView(all).number("NanoCpus"));
+      container.edit(
+          known -> known.with(plan.with(restart.orElse(plan.restart()), all)).with(task.build()));
+      container.lifecycle().rescheduleExit();
+      events.publish(container.container(), "update", Map.of());
+      return null;
+    });
   }
 
   @Override
   public CompletableFuture<Void> connect(
       String network, String reference, Map<String, Object> endpoint) {
-    return operations.submitAsync(
-        () ->
-            endpoints.connect(
-                network, own(reference, "connect"), ContainerCreateJson.endpoint(endpoint)));
+    return operations.submitAsync(() ->
+        endpoints.connect(
+            network, own(reference, "connect"), ContainerCreateJson.endpoint(endpoint)));
   }
 
   @Override

@@ -102,12 +102,11 @@ public final class NodeContent implements EngineContent {
 
   @Override
   public CompletableFuture<Void> sleep(long nanos) {
-    return operations.submitAsync(
-        () -> {
-          var woken = new CompletableFuture<Void>();
-          var unused = host.after(Math.min(nanos, Durations.MAX_NANOS), () -> woken.complete(null));
-          return woken;
-        });
+    return operations.submitAsync(() -> {
+      var woken = new CompletableFuture<Void>();
+      var unused = host.after(Math.min(nanos, Durations.MAX_NANOS), () -> woken.complete(null));
+      return woken;
+    });
   }
 
   private ContainerFiles filesOf(Container container) {

@@ -79,28 +79,26 @@ public final class NodeExecs implements EngineExecs {
 
   @Override
   public CompletableFuture<String> create(String container, ExecPlan plan, ExecOptions options) {
-    return operations.submit(
-        () -> {
-          Container found = running(container).container();
-          entries
-              .values()
-              .removeIf(
-                  old ->
-                      old.exitCode.isPresent() && host.nowNanos() - old.endedAtNanos > KEPT_NANOS);
-          String id =
-              String.format(
-                  Locale.ROOT,
-                  "%016x%016x%016x%016x",
-                  ids.nextLong(),
-                  ids.nextLong(),
-                  ids.nextLong(),
-                  ids.nextLong());
-          var entry = new Entry(id, found.id(), plan, options);
-          entry.containerStartNanos = found.startedAtNanos();
-          entries.put(id, entry);
-          publish(found, "exec_create: " + String.join(" ", plan.command()), id, Map.of());
-          return id;
-        });
+    return operations.submit(() -> {
+      Container found = running(container).container();
+      entries
+          .values()
+          .removeIf(
+              old -> old.exitCode.isPresent() && host.nowNanos() - old.endedAtNanos > KEPT_NANOS);
+      String id =
+          String.format(
+              Locale.ROOT,
+              "%016x%016x%016x%016x",
+              ids.nextLong(),
+              ids.nextLong(),
+              ids.nextLong(),
+              ids.nextLong());
+      var entry = new Entry(id, found.id(), plan, options);
+      entry.containerStartNanos = found.startedAtNanos();
+      entries.put(id, entry);
+      publish(found, "exec_create: " + String.join(" ", plan.command()), id, Map.of());
+      return id;
+    });
   }
 
   private HostContainer running(String reference) {
@@ -164,22 +162,21 @@ public final class NodeExecs implements EngineExecs {
 
   @Override
   public CompletableFuture<Void> start(String id, ExecReader reader) {
-    return operations.submit(
-        () -> {
-          Entry entry = entry(id);
-          if (entry.begun()) {
-            throw ContainerErrors.execBegun(id, entry.exitCode.isPresent());
-          }
-          HostContainer container = running(entry.container);
+    return operations.submit(() -> {
+      Entry entry = entry(id);
+      if (entry.begun()) {
+        throw ContainerErrors.execBegun(id, entry.exitCode.isPresent());
+      }
+      HostContainer container = running(entry.container);
 
-          publish(
-              container.container(),
-              "exec_start: " + String.join(" ", entry.plan.command()),
-              id,
-              Map.of());
-          begin(entry, container, reader);
-          return null;
-        });
+      publish(
+          container.container(),
+          "exec_start: " + String.join(" ", entry.plan.command()),
+          id,
+          Map.of());
+      begin(entry, container, reader);
+      return null;
+    });
   }
 
   private void begin(Entry entry, HostContainer container, ExecReader reader) {

@@ -100,12 +100,8 @@ public final class NodeImages implements EngineImages {
     Optional<Container> user =
         host.containers().all().stream()
             .filter(container -> !force || container.state().alive())
-            .filter(
-                container ->
-                    content
-                        .imageOf(container)
-                        .filter(used -> used.id().equals(image.id()))
-                        .isPresent())
+            .filter(container ->
+                content.imageOf(container).filter(used -> used.id().equals(image.id())).isPresent())
             .findFirst();
     if (user.isPresent()) {
       throw byName

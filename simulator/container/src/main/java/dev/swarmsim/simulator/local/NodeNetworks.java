@@ -87,9 +87,8 @@ public final class NodeNetworks implements EngineNetworks {
                 .setListNetworks(
                     ControlRequest.ListNetworks.newBuilder().addAllReferences(references))
                 .build())
-        .handle(
-            (reply, failure) ->
-                failure == null ? reply.getNetworks().getNetworksList() : List.<Network>of())
+        .handle((reply, failure) ->
+            failure == null ? reply.getNetworks().getNetworksList() : List.<Network>of())
         .thenApply(all -> all.stream().filter(network -> !Networks.isPredefined(network)).toList());
   }
 
@@ -112,40 +111,34 @@ public final class NodeNetworks implements EngineNetworks {
   /** Lists the networks that a reference may name, without reading their containers. */
   private CompletableFuture<List<NetworkInfo>> candidates(String reference) {
     return ofSwarm(List.of(reference))
-        .thenApply(
-            all ->
-                merged(
-                    all,
-                    overlay -> new NetworkInfo(overlay.network(), true, Optional.empty()),
-                    own -> new NetworkInfo(own, false, Optional.empty())));
+        .thenApply(all ->
+            merged(
+                all,
+                overlay -> new NetworkInfo(overlay.network(), true, Optional.empty()),
+                own -> new NetworkInfo(own, false, Optional.empty())));
   }
 
   /** Like {@link #find}, but without the network's state on this node. */
   CompletableFuture<NetworkInfo> identify(String reference) {
     return candidates(reference)
-        .thenApply(
-            all -> {
-              NetworkInfo found = Lookup.NETWORKS.find(all, reference);
-              return onMachine()
-                  .overlay(found.id())
-                  .map(here -> new NetworkInfo(here.network(), true, Optional.empty()))
-                  .orElse(found);
-            });
+        .thenApply(all -> {
+          NetworkInfo found = Lookup.NETWORKS.find(all, reference);
+          return onMachine()
+              .overlay(found.id())
+              .map(here -> new NetworkInfo(here.network(), true, Optional.empty()))
+              .orElse(found);
+        });
   }
 
   @Override
   public CompletableFuture<NetworkInfo> find(String reference, boolean verbose) {
     return identify(reference)
-        .thenApply(
-            found ->
-                onMachine()
-                    .overlay(found.id())
-                    .map(overlay -> here(overlay, verbose))
-                    .orElseGet(
-                        () ->
-                            found.swarm()
-                                ? withStandaloneContainers(found)
-                                : here(found.network())));
+        .thenApply(found ->
+            onMachine()
+                .overlay(found.id())
+                .map(overlay -> here(overlay, verbose))
+                .orElseGet(
+                    () -> found.swarm() ? withStandaloneContainers(found) : here(found.network())));
   }
 
   /** Adds the local endpoints to an overlay that no task on this node uses. */
@@ -264,14 +257,11 @@ public final class NodeNetworks implements EngineNetworks {
   @Override
   public CompletableFuture<String> create(NetworkRequest request) {
     return ofSwarm(List.of(request.name()))
-        .thenCompose(
-            inSwarm -> {
-              checkName(request, inSwarm);
-              NetworkRules.checkRequest(request);
-              return request.spec().getConfigOnly()
-                  ? createHere(request)
-                  : createWithDriver(request);
-            });
+        .thenCompose(inSwarm -> {
+          checkName(request, inSwarm);
+          NetworkRules.checkRequest(request);
+          return request.spec().getConfigOnly() ? createHere(request) : createWithDriver(request);
+        });
   }
 
   private void checkName(NetworkRequest request, List<Network> inSwarm) {
@@ -290,9 +280,8 @@ public final class NodeNetworks implements EngineNetworks {
         && (name.isEmpty()
             || hasLocal(name)
             || onMachine().overlays().stream()
-                .anyMatch(
-                    overlay ->
-                        overlay.network().getSpec().getAnnotations().getName().equals(name)))) {
+                .anyMatch(overlay ->
+                    overlay.network().getSpec().getAnnotations().getName().equals(name)))) {
       throw EngineErrors.networkExists(name);
     }
   }
@@ -366,12 +355,11 @@ public final class NodeNetworks implements EngineNetworks {
     }
     return error(network)
         .<CompletableFuture<Void>>map(CompletableFuture::failedFuture)
-        .orElseGet(
-            () -> {
-              onMachine().removeById(network.id());
-              publish("destroy", network.id(), network.name(), network.driver());
-              return CompletableFuture.completedFuture(null);
-            });
+        .orElseGet(() -> {
+          onMachine().removeById(network.id());
+          publish("destroy", network.id(), network.name(), network.driver());
+          return CompletableFuture.completedFuture(null);
+        });
   }
 
   /** Maps "not found" to the Engine's own message: it looks the network up before removing it. */
@@ -412,23 +400,21 @@ public final class NodeNetworks implements EngineNetworks {
   @Override
   public CompletableFuture<List<String>> prune(Predicate<NetworkInfo> filter) {
     return ofSwarm(List.of())
-        .thenCompose(
-            all -> {
-              var removed = new ArrayList<String>();
-              CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
-              for (NetworkInfo network : prunable(all).stream().filter(filter).toList()) {
-                done =
-                    done.thenCompose(unused -> remove(network))
-                        .handle(
-                            (unused, failure) -> {
-                              if (failure == null) {
-                                removed.add(network.name());
-                              }
-                              return null;
-                            });
-              }
-              return done.thenApply(unused -> List.copyOf(removed));
-            });
+        .thenCompose(all -> {
+          var removed = new ArrayList<String>();
+          CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+          for (NetworkInfo network : prunable(all).stream().filter(filter).toList()) {
+            done =
+                done.thenCompose(unused -> remove(network))
+                    .handle((unused, failure) -> {
+                      if (failure == null) {
+                        removed.add(network.name());
+                      }
+                      return null;
+                    });
+          }
+          return done.thenApply(unused -> List.copyOf(removed));
+        });
   }
 
   private List<NetworkInfo> prunable(List<Network> ofSwarm) {

@@ -61,9 +61,8 @@ public final class NodeOverlays {
       List<LocalNetworks.Overlay> some, List<LocalNetworks.Overlay> excluded) {
     return some.stream()
         .map(LocalNetworks.Overlay::network)
-        .filter(
-            network ->
-                excluded.stream().noneMatch(o -> o.network().getId().equals(network.getId())))
+        .filter(network ->
+            excluded.stream().noneMatch(o -> o.network().getId().equals(network.getId())))
         .toList();
   }
 

@@ -75,11 +75,10 @@ public final class NodeRegistries implements EngineRegistries {
         access()
             .missingManifest(name.tagged())
             .map(RegistryAccess::rejected)
-            .orElseGet(
-                () ->
-                    access().needsPush(name)
-                        ? access().pull(name, login, behaviour, random)
-                        : pullPublic(name, behaviour, random));
+            .orElseGet(() ->
+                access().needsPush(name)
+                    ? access().pull(name, login, behaviour, random)
+                    : pullPublic(name, behaviour, random));
     return new ImageTransfer(
         download.refusal(),
         download.upToDate(),
@@ -144,37 +143,34 @@ public final class NodeRegistries implements EngineRegistries {
   @Override
   public CompletableFuture<Void> push(
       ImageName name, RegistryLogin login, Consumer<ImageProgress> progress) {
-    return operations.submitAsync(
-        () -> {
-          Image image =
-              store()
-                  .find(name.tagged(), host.nowNanos())
-                  .orElseThrow(() -> ContainerErrors.noSuchImage(name.tagged()))
-                  .image();
-          requirePush(name);
-          return new ImagePush(
-                  access().client(RegistryAddress.of(name), login),
-                  name,
-                  image,
-                  layer -> mountSource(name, layer),
-                  content::sleep,
-                  progress)
-              .run()
-              .thenAccept(
-                  digest -> {
-                    store().name(image.id(), name.repository() + "@" + digest);
-                    publish("push", name.tagged(), name);
-                  });
-        });
+    return operations.submitAsync(() -> {
+      Image image =
+          store()
+              .find(name.tagged(), host.nowNanos())
+              .orElseThrow(() -> ContainerErrors.noSuchImage(name.tagged()))
+              .image();
+      requirePush(name);
+      return new ImagePush(
+              access().client(RegistryAddress.of(name), login),
+              name,
+              image,
+              layer -> mountSource(name, layer),
+              content::sleep,
+              progress)
+          .run()
+          .thenAccept(digest -> {
+            store().name(image.id(), name.repository() + "@" + digest);
+            publish("push", name.tagged(), name);
+          });
+    });
   }
 
   /** Returns a repository of the same registry that this node exchanged the layer with. */
   private Optional<String> mountSource(ImageName target, Layer layer) {
     return store().images(host.nowNanos()).stream()
-        .filter(
-            stored ->
-                stored.image().layers().stream()
-                    .anyMatch(other -> other.diffId().equals(layer.diffId())))
+        .filter(stored ->
+            stored.image().layers().stream()
+                .anyMatch(other -> other.diffId().equals(layer.diffId())))
         .flatMap(stored -> store().digests(stored.id()).stream())
         .map(ImageName::of)
         .filter(name -> RegistryAddress.of(name).equals(RegistryAddress.of(target)))
@@ -185,28 +181,26 @@ public final class NodeRegistries implements EngineRegistries {
   @Override
   public CompletableFuture<String> digest(String reference, RegistryLogin login) {
     ImageName name = ImageName.of(reference);
-    return request(
-        () -> {
-          if (access().needsPush(name)) {
-            return access().client(RegistryAddress.of(name), login).resolve(name).digest();
-          }
-          if (platform().failsRegistryRequest()) {
-            throw ContainerErrors.registryUnreachable();
-          }
-          if (platform().behaviour(name.tagged()).image().missing()) {
-            throw ContainerErrors.distributionDenied();
-          }
-          return name.manifestDigest();
-        });
+    return request(() -> {
+      if (access().needsPush(name)) {
+        return access().client(RegistryAddress.of(name), login).resolve(name).digest();
+      }
+      if (platform().failsRegistryRequest()) {
+        throw ContainerErrors.registryUnreachable();
+      }
+      if (platform().behaviour(name.tagged()).image().missing()) {
+        throw ContainerErrors.distributionDenied();
+      }
+      return name.manifestDigest();
+    });
   }
 
   @Override
   public CompletableFuture<Void> login(RegistryLogin login) {
-    return request(
-        () -> {
-          access().client(login.server(), login).login();
-          return null;
-        });
+    return request(() -> {
+      access().client(login.server(), login).login();
+      return null;
+    });
   }
 
   /** Sends a request now, and delivers its result after the latency or timeout. */

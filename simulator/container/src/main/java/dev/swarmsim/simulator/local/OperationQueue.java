@@ -50,14 +50,13 @@ public final class OperationQueue {
 
   private static <T> void pass(CompletableFuture<T> from, CompletableFuture<T> to) {
     CompletableFuture<?> unused =
-        from.whenComplete(
-            (result, failure) -> {
-              if (failure == null) {
-                to.complete(result);
-              } else {
-                to.completeExceptionally(failure);
-              }
-            });
+        from.whenComplete((result, failure) -> {
+          if (failure == null) {
+            to.complete(result);
+          } else {
+            to.completeExceptionally(failure);
+          }
+        });
   }
 
   /** Returns whether the daemon has exited. */

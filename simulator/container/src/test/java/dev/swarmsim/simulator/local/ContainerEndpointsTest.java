@@ -35,12 +35,11 @@ class ContainerEndpointsTest {
     var actions = new ArrayList<String>();
     engine
         .api()
-        .listen(
-            event -> {
-              if (event.scope().equals("local")) {
-                actions.add(event.action());
-              }
-            });
+        .listen(event -> {
+          if (event.scope().equals("local")) {
+            actions.add(event.action());
+          }
+        });
     engine.docker("run --rm -v /d busybox sleep 5");
     assertEquals(
         "create, create, attach, connect, mount, start,"

@@ -90,13 +90,12 @@ final class Canonical {
       Map<String, ComposeValue> texts = new LinkedHashMap<>();
       mapping
           .entries()
-          .forEach(
-              (key, item) ->
-                  texts.put(
-                      key,
-                      ComposeValue.isNull(item)
-                          ? item
-                          : Scalar.string(ComposeValue.text(item), item.place())));
+          .forEach((key, item) ->
+              texts.put(
+                  key,
+                  ComposeValue.isNull(item)
+                      ? item
+                      : Scalar.string(ComposeValue.text(item), item.place())));
       return new Mapping(texts, mapping.place());
     }
     Map<String, ComposeValue> pairs = new LinkedHashMap<>();

@@ -44,11 +44,9 @@ public final class Compose {
     var found = new TreeMap<String, Mapping>();
     top.mapping(name)
         .entries()
-        .forEach(
-            (key, value) ->
-                found.put(
-                    key,
-                    value instanceof Mapping mapping ? mapping : Mapping.empty(value.place())));
+        .forEach((key, value) ->
+            found.put(
+                key, value instanceof Mapping mapping ? mapping : Mapping.empty(value.place())));
     return found;
   }
 }

@@ -69,11 +69,9 @@ public final class ComposeLoader {
       String text =
           files
               .apply(name)
-              .orElseThrow(
-                  () ->
-                      new ComposeException(
-                          new Place(name, 0, 0),
-                          "open %s: no such file or directory".formatted(name)));
+              .orElseThrow(() ->
+                  new ComposeException(
+                      new Place(name, 0, 0), "open %s: no such file or directory".formatted(name)));
       Mapping file = ComposeYaml.read(name, text);
       if (CloudStackfile.is(name, file)) {
         warnings.add(CloudStackfile.warning(name, file));

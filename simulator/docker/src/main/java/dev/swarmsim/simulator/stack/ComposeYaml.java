@@ -114,10 +114,8 @@ final class ComposeYaml {
     ComposeValue value =
         anchors
             .get(name)
-            .orElseThrow(
-                () ->
-                    new ComposeException(
-                        place, "yaml: anchor '" + name + "' value contains itself"));
+            .orElseThrow(() ->
+                new ComposeException(place, "yaml: anchor '" + name + "' value contains itself"));
     countExpansion(value, depth, place);
     return value;
   }

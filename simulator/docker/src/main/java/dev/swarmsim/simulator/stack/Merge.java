@@ -46,15 +46,12 @@ final class Merge {
   private static Mapping mappings(Mapping base, Mapping over, KeyPath path) {
     Map<String, ComposeValue> merged = new LinkedHashMap<>(base.entries());
     over.entries()
-        .forEach(
-            (key, value) ->
-                merged.merge(
-                    key,
-                    value,
-                    (earlier, later) ->
-                        overrides(later, path)
-                            ? values(earlier, later, path.child(key))
-                            : earlier));
+        .forEach((key, value) ->
+            merged.merge(
+                key,
+                value,
+                (earlier, later) ->
+                    overrides(later, path) ? values(earlier, later, path.child(key)) : earlier));
     return new Mapping(merged, base.place());
   }
 

@@ -47,9 +47,8 @@ final class PlainScalars {
       case ".nan", ".NaN", ".NAN" -> new Scalar("NaN", ComposeValue.Type.NUMBER, place);
       default ->
           number(text, place)
-              .or(
-                  () ->
-                      timestamp(text).map(time -> new Scalar(time, ComposeValue.Type.TIME, place)))
+              .or(() ->
+                  timestamp(text).map(time -> new Scalar(time, ComposeValue.Type.TIME, place)))
               .orElseGet(() -> Scalar.string(text, place));
     };
   }

@@ -51,10 +51,9 @@ record ServiceEnvironment(
     String text =
         files
             .apply(path)
-            .orElseThrow(
-                () ->
-                    new ComposeException(
-                        file.place(), "open " + absolute + ": no such file or directory"));
+            .orElseThrow(() ->
+                new ComposeException(
+                    file.place(), "open " + absolute + ": no such file or directory"));
     try {
       return EnvFile.parse(absolute, text, this::valueOfBare);
     } catch (IllegalArgumentException invalid) {

@@ -19,11 +19,10 @@ record FakeNetworks(Engine engine) implements EngineNetworks {
             ControlRequest.newBuilder()
                 .setListNetworks(ControlRequest.ListNetworks.getDefaultInstance())
                 .build())
-        .thenApply(
-            reply ->
-                reply.getNetworks().getNetworksList().stream()
-                    .map(network -> new NetworkInfo(network, true, Optional.empty()))
-                    .toList());
+        .thenApply(reply ->
+            reply.getNetworks().getNetworksList().stream()
+                .map(network -> new NetworkInfo(network, true, Optional.empty()))
+                .toList());
   }
 
   @Override

@@ -144,31 +144,29 @@ final class BuildStage {
     EngineContent.CommandResult result = node.run(process, files);
     String line = String.join(" ", process.getArgsList());
     return node.sleep(result.durationNanos())
-        .thenApply(
-            ended -> {
-              result
-                  .output()
-                  .forEach(
-                      printed ->
-                          out.accept(
-                              printed.error()
-                                  ? "\u001b[91m" + printed.text() + "\n\u001b[0m"
-                                  : printed.text() + "\n"));
-              SortedMap<String, String> changes = run.changes(before.files(), result.files());
-              if (!result.assumed().isEmpty()) {
-                note(Phrase.BUILD_ASSUMED.with(String.join(", ", result.assumed())));
-                if (step.flags().getOrDefault("network", "").equals("none")) {
-                  note(Phrase.BUILD_NO_NETWORK.with());
-                }
-                changes.putAll(Layer.unknownFiles(image.id() + run.description() + line));
-              }
-              if (result.exitCode() != 0) {
-                throw new BuildException(
-                    result.exitCode(),
-                    "The command '" + line + "' returned a non-zero code: " + result.exitCode());
-              }
-              return changes;
-            });
+        .thenApply(ended -> {
+          result
+              .output()
+              .forEach(printed ->
+                  out.accept(
+                      printed.error()
+                          ? "\u001b[91m" + printed.text() + "\n\u001b[0m"
+                          : printed.text() + "\n"));
+          SortedMap<String, String> changes = run.changes(before.files(), result.files());
+          if (!result.assumed().isEmpty()) {
+            note(Phrase.BUILD_ASSUMED.with(String.join(", ", result.assumed())));
+            if (step.flags().getOrDefault("network", "").equals("none")) {
+              note(Phrase.BUILD_NO_NETWORK.with());
+            }
+            changes.putAll(Layer.unknownFiles(image.id() + run.description() + line));
+          }
+          if (result.exitCode() != 0) {
+            throw new BuildException(
+                result.exitCode(),
+                "The command '" + line + "' returned a non-zero code: " + result.exitCode());
+          }
+          return changes;
+        });
   }
 
   private void note(String text) {
@@ -186,11 +184,10 @@ final class BuildStage {
     String id = Image.shortId(FileContent.digest(image.id() + clock.nowNanos()));
     out.accept(" ---> Running in " + id + "\n");
     return work.apply(id)
-        .thenApply(
-            changes -> {
-              out.accept("Removing intermediate container " + id + "\n");
-              return changes;
-            });
+        .thenApply(changes -> {
+          out.accept("Removing intermediate container " + id + "\n");
+          return changes;
+        });
   }
 
   /** Moves to the cached child with this history line and configuration, or else creates it. */
@@ -198,12 +195,11 @@ final class BuildStage {
       String createdBy, Supplier<CompletableFuture<SortedMap<String, String>>> changes) {
     Optional<Image> cached =
         node.children(imageId()).stream()
-            .filter(
-                child ->
-                    useCache
-                        && child.history().size() == image.history().size() + 1
-                        && child.history().getLast().createdBy().equals(createdBy)
-                        && child.config().equals(settings.config()))
+            .filter(child ->
+                useCache
+                    && child.history().size() == image.history().size() + 1
+                    && child.history().getLast().createdBy().equals(createdBy)
+                    && child.config().equals(settings.config()))
             .findFirst();
     useCache = cached.isPresent();
     if (cached.isPresent()) {
@@ -213,13 +209,12 @@ final class BuildStage {
     }
     return node.sleep(STEP_NANOS)
         .thenCompose(slept -> changes.get())
-        .thenAccept(
-            files -> {
-              Image child =
-                  ImageDocuments.extend(
-                      image, settings.config(), files, clock.nowNanos(), createdBy, "");
-              node.add(child, imageId());
-              image = child;
-            });
+        .thenAccept(files -> {
+          Image child =
+              ImageDocuments.extend(
+                  image, settings.config(), files, clock.nowNanos(), createdBy, "");
+          node.add(child, imageId());
+          image = child;
+        });
   }
 }

@@ -17,11 +17,10 @@ public final class DockerIgnore {
             .lines()
             .filter(line -> !line.startsWith("#") && !line.isBlank())
             .map(String::strip)
-            .map(
-                line ->
-                    line.startsWith("!")
-                        ? new IgnoreRule(new PathPattern(line.substring(1).strip()), false)
-                        : new IgnoreRule(new PathPattern(line), true))
+            .map(line ->
+                line.startsWith("!")
+                    ? new IgnoreRule(new PathPattern(line.substring(1).strip()), false)
+                    : new IgnoreRule(new PathPattern(line), true))
             .toList()
             .reversed();
   }

@@ -43,16 +43,15 @@ final class Dockerfile {
     var steps = new ArrayList<>(request.target().isEmpty() ? all : upTo(request.target(), all));
     request
         .labels()
-        .forEach(
-            (key, value) ->
-                steps.add(
-                    new Instruction(
-                        Instruction.Keyword.LABEL,
-                        "LABEL " + key + "=" + value,
-                        new TreeMap<>(),
-                        quoted(key) + "=" + quoted(value),
-                        '\\',
-                        List.of())));
+        .forEach((key, value) ->
+            steps.add(
+                new Instruction(
+                    Instruction.Keyword.LABEL,
+                    "LABEL " + key + "=" + value,
+                    new TreeMap<>(),
+                    quoted(key) + "=" + quoted(value),
+                    '\\',
+                    List.of())));
     checkCount(steps);
     return steps;
   }

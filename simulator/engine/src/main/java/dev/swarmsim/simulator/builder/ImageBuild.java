@@ -119,14 +119,13 @@ public final class ImageBuild {
     boolean endsStage =
         index + 1 == steps.size() || steps.get(index + 1).keyword() == Instruction.Keyword.FROM;
     return (step.keyword() == Instruction.Keyword.FROM ? from(step) : dispatch(step))
-        .thenRun(
-            () -> {
-              String id = stages.getLast().imageId();
-              print(" ---> " + Image.shortId(id) + "\n");
-              if (endsStage && !id.isEmpty()) {
-                progress.accept(new ImageProgress.Aux(Map.of("ID", id)));
-              }
-            });
+        .thenRun(() -> {
+          String id = stages.getLast().imageId();
+          print(" ---> " + Image.shortId(id) + "\n");
+          if (endsStage && !id.isEmpty()) {
+            progress.accept(new ImageProgress.Aux(Map.of("ID", id)));
+          }
+        });
   }
 
   private CompletableFuture<Void> dispatch(Instruction step) {
@@ -194,13 +193,12 @@ public final class ImageBuild {
       print(BuildStage.noteLine(Phrase.BUILD_PLATFORM.with(platform)));
     }
     return stageOrImage(name)
-        .thenCompose(
-            base -> {
-              stages.add(
-                  new BuildStage(base, !request.noCache(), engine.content(), clock, this::print));
-              stageNames.add(step.stageName());
-              return triggers(base.config().onBuild());
-            });
+        .thenCompose(base -> {
+          stages.add(
+              new BuildStage(base, !request.noCache(), engine.content(), clock, this::print));
+          stageNames.add(step.stageName());
+          return triggers(base.config().onBuild());
+        });
   }
 
   private CompletableFuture<Void> triggers(List<String> lines) {
@@ -250,13 +248,8 @@ public final class ImageBuild {
             ? puller.pull(
                 name, request.logins().apply(RegistryAddress.of(ImageName.of(name))), progress)
             : CompletableFuture.completedFuture(null);
-    return present.thenApply(
-        pulled ->
-            engine
-                .content()
-                .image(name)
-                .orElseThrow(() -> ContainerErrors.noSuchImage(name))
-                .image());
+    return present.thenApply(pulled ->
+        engine.content().image(name).orElseThrow(() -> ContainerErrors.noSuchImage(name)).image());
   }
 
   private String finish() {

@@ -101,10 +101,9 @@ final class RunInstruction {
   /** Returns the part of the cache key that stands for the mounted files; empty without any. */
   String description() {
     return mounted.entrySet().stream()
-        .map(
-            mount ->
-                "--mount=%s:%s "
-                    .formatted(mount.getKey(), Image.shortId(FileTrees.digest(mount.getValue()))))
+        .map(mount ->
+            "--mount=%s:%s "
+                .formatted(mount.getKey(), Image.shortId(FileTrees.digest(mount.getValue()))))
         .collect(Collectors.joining());
   }
 

@@ -54,9 +54,8 @@ public final class PublicImage implements Image {
     return image.history().stream()
         .skip(Math.max(0, image.history().size() - 1))
         .map(HistoryEntry::comment)
-        .filter(
-            comment ->
-                image.origin().isPresent() && ImageNameValidator.errorMessage(comment).isEmpty())
+        .filter(comment ->
+            image.origin().isPresent() && ImageNameValidator.errorMessage(comment).isEmpty())
         .<Image>map(comment -> new PublicImage(ImageName.of(comment)))
         .filter(known -> known.document().equals(image.document()))
         .findFirst()
@@ -82,12 +81,11 @@ public final class PublicImage implements Image {
       content =
           CatalogEntry.of(name)
               .map(entry -> wellKnown(entry.variant()))
-              .orElseGet(
-                  () ->
-                      ImageDocuments.create(
-                          config(),
-                          List.of(Layer.ofPublicImage(name.tagged(), name.sizeBytes())),
-                          List.of(new HistoryEntry(date(LAST_YEAR), "", name.tagged(), true))));
+              .orElseGet(() ->
+                  ImageDocuments.create(
+                      config(),
+                      List.of(Layer.ofPublicImage(name.tagged(), name.sizeBytes())),
+                      List.of(new HistoryEntry(date(LAST_YEAR), "", name.tagged(), true))));
       if (CONTENTS.size() >= MAX_CONTENTS) {
         CONTENTS.clear();
       }
@@ -111,14 +109,13 @@ public final class PublicImage implements Image {
             variant.sizeBytes() - base.sizeBytes()));
     var history = new ArrayList<HistoryEntry>();
     base.history()
-        .forEach(
-            entry ->
-                history.add(
-                    new HistoryEntry(
-                        Math.min(created, entry.createdAtNanos()),
-                        entry.createdBy(),
-                        entry.comment(),
-                        entry.hasLayer())));
+        .forEach(entry ->
+            history.add(
+                new HistoryEntry(
+                    Math.min(created, entry.createdAtNanos()),
+                    entry.createdBy(),
+                    entry.comment(),
+                    entry.hasLayer())));
     long merged = variant.layers() - base.layers().size();
     history.add(
         new HistoryEntry(

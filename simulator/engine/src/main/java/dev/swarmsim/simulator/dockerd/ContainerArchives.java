@@ -65,10 +65,9 @@ public final class ContainerArchives {
   /** Like {@link #find}, but fails with Docker's error. */
   public PathStat stat(String path) {
     return find(path)
-        .orElseThrow(
-            () ->
-                new EngineException(
-                    404, "Could not find the file %s in container %s".formatted(path, reference)));
+        .orElseThrow(() ->
+            new EngineException(
+                404, "Could not find the file %s in container %s".formatted(path, reference)));
   }
 
   /**
@@ -79,12 +78,11 @@ public final class ContainerArchives {
     PathStat stat = stat(path);
     SortedMap<String, String> files =
         FileTrees.moved(content.files(container), FileTrees.resolve("/", path), "/" + stat.name());
-    files.forEach(
-        (name, text) -> {
-          if (FileContent.isOmitted(text)) {
-            throw new EngineException(501, Phrase.FILE_OMITTED.with(name.substring(1)));
-          }
-        });
+    files.forEach((name, text) -> {
+      if (FileContent.isOmitted(text)) {
+        throw new EngineException(501, Phrase.FILE_OMITTED.with(name.substring(1)));
+      }
+    });
     if (stat.isDirectory()) {
       files.put("/" + stat.name() + "/", "");
     }

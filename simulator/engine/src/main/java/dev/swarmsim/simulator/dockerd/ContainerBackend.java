@@ -75,10 +75,8 @@ public final class ContainerBackend {
   public Image image(Container container) {
     return engine
         .imageOf(container)
-        .orElseGet(
-            () ->
-                new PublicImage(
-                    ImageName.of(container.task().getSpec().getContainer().getImage())));
+        .orElseGet(() ->
+            new PublicImage(ImageName.of(container.task().getSpec().getContainer().getImage())));
   }
 
   /** Finds a container whose log is requested, and fails if its log driver keeps none. */
@@ -178,10 +176,8 @@ public final class ContainerBackend {
     var filter = new PruneFilter(filters, clock, "label", "label!", "until");
     return engine
         .lifecycle()
-        .prune(
-            container ->
-                filter.matches(
-                    ContainerJson.labels(completed(container)), container.createdAtNanos()));
+        .prune(container ->
+            filter.matches(ContainerJson.labels(completed(container)), container.createdAtNanos()));
   }
 
   private static String withoutSlash(String name) {

@@ -84,18 +84,13 @@ public record ContainerFilter(Filters filters) {
     return containers.stream()
         .limit(to)
         .skip(from)
-        .filter(
-            container ->
-                stopped
-                    || container.state().alive()
-                    || container.state() == Container.State.RESTARTING)
+        .filter(container ->
+            stopped || container.state().alive() || container.state() == Container.State.RESTARTING)
         .filter(this::matches)
         .filter(container -> matchesPorts(container, images.apply(container)))
-        .filter(
-            container ->
-                filters.matches(
-                    "ancestor",
-                    image -> descendsFrom(images.apply(container).id(), image, engine)));
+        .filter(container ->
+            filters.matches(
+                "ancestor", image -> descendsFrom(images.apply(container).id(), image, engine)));
   }
 
   private IntStream positions(String key, List<Container> containers) {
@@ -154,24 +149,21 @@ public record ContainerFilter(Filters filters) {
         && Stream.concat(
                 container.hostPorts().stream(),
                 ContainerJson.unpublishedPorts(container, image).stream())
-            .anyMatch(
-                port ->
-                    includes("publish", port.getPublishedPort(), port.getProtocol())
-                        || includes("expose", port.getTargetPort(), port.getProtocol()));
+            .anyMatch(port ->
+                includes("publish", port.getPublishedPort(), port.getProtocol())
+                    || includes("expose", port.getTargetPort(), port.getProtocol()));
   }
 
   private boolean includes(String key, int port, PortConfig.Protocol protocol) {
     return filters.get(key).stream()
         .map(PORTS::matcher)
-        .anyMatch(
-            range ->
-                range.matches()
-                    && Integer.parseInt(range.group(1)) <= port
-                    && port
-                        <= Integer.parseInt(
-                            Objects.requireNonNullElse(range.group(2), range.group(1)))
-                    && protocol
-                        .name()
-                        .equalsIgnoreCase(Objects.requireNonNullElse(range.group(3), "tcp")));
+        .anyMatch(range ->
+            range.matches()
+                && Integer.parseInt(range.group(1)) <= port
+                && port
+                    <= Integer.parseInt(Objects.requireNonNullElse(range.group(2), range.group(1)))
+                && protocol
+                    .name()
+                    .equalsIgnoreCase(Objects.requireNonNullElse(range.group(3), "tcp")));
   }
 }

@@ -131,21 +131,17 @@ public final class Filters {
   boolean matchesSwarmLabels(String key, Map<String, String> labels) {
     return get(key).stream()
         .map(label -> label.split("=", 2))
-        .allMatch(
-            pair ->
-                (pair.length == 1 || pair[1].isEmpty())
-                    ? labels.containsKey(pair[0])
-                    : pair[1].equals(labels.get(pair[0])));
+        .allMatch(pair ->
+            (pair.length == 1 || pair[1].isEmpty())
+                ? labels.containsKey(pair[0])
+                : pair[1].equals(labels.get(pair[0])));
   }
 
   /** Returns whether all labels given as {@code name} or {@code name=value} are present. */
   boolean matchesLabels(String key, Map<String, String> labels) {
     return get(key).stream()
         .map(label -> label.split("=", 2))
-        .allMatch(
-            pair ->
-                pair.length == 1
-                    ? labels.containsKey(pair[0])
-                    : pair[1].equals(labels.get(pair[0])));
+        .allMatch(pair ->
+            pair.length == 1 ? labels.containsKey(pair[0]) : pair[1].equals(labels.get(pair[0])));
   }
 }

@@ -59,18 +59,17 @@ public final class ImageArchives {
     }
     var files = new TreeMap<String, String>();
     var manifest = new ArrayList<Object>();
-    tagsById.forEach(
-        (id, tags) -> {
-          Image image = images.local(id).image();
-          manifest.add(
-              new JsonObject()
-                  .put("Config", addBlob(files, image.document()))
-                  .put("RepoTags", tags.isEmpty() ? null : List.copyOf(tags))
-                  .put(
-                      "Layers",
-                      image.layers().stream().map(layer -> addBlob(files, layer.blob())).toList())
-                  .build());
-        });
+    tagsById.forEach((id, tags) -> {
+      Image image = images.local(id).image();
+      manifest.add(
+          new JsonObject()
+              .put("Config", addBlob(files, image.document()))
+              .put("RepoTags", tags.isEmpty() ? null : List.copyOf(tags))
+              .put(
+                  "Layers",
+                  image.layers().stream().map(layer -> addBlob(files, layer.blob())).toList())
+              .build());
+    });
     files.put(MANIFEST, Json.compact(manifest) + "\n");
     return Tar.write(files);
   }
@@ -111,11 +110,10 @@ public final class ImageArchives {
           .images()
           .find(tag)
           .filter(old -> !old.id().equals(image.id()))
-          .ifPresent(
-              old ->
-                  out.accept(
-                      "The image %s already exists, renaming the old one with ID %s to empty string"
-                          .formatted(tag, old.id())));
+          .ifPresent(old ->
+              out.accept(
+                  "The image %s already exists, renaming the old one with ID %s to empty string"
+                      .formatted(tag, old.id())));
       images.tag(image.id(), tag);
       out.accept("Loaded image: " + ImageName.of(tag).tagged());
     }

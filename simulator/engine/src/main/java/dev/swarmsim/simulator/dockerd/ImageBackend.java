@@ -60,10 +60,9 @@ public final class ImageBackend {
     return engine
         .content()
         .image(reference)
-        .orElseThrow(
-            () ->
-                ContainerErrors.noSuchImage(
-                    reference.contains("sha256:") ? reference : ImageName.of(reference).tagged()));
+        .orElseThrow(() ->
+            ContainerErrors.noSuchImage(
+                reference.contains("sha256:") ? reference : ImageName.of(reference).tagged()));
   }
 
   /**
@@ -104,11 +103,10 @@ public final class ImageBackend {
     ImageName name = ImageName.of(reference);
     return images.list().stream()
         .flatMap(image -> image.tags().stream())
-        .filter(
-            tag ->
-                ImageName.isTagged(reference)
-                    ? tag.equals(name.pinnedOrTagged())
-                    : ImageName.of(tag).repository().equals(name.repository()))
+        .filter(tag ->
+            ImageName.isTagged(reference)
+                ? tag.equals(name.pinnedOrTagged())
+                : ImageName.of(tag).repository().equals(name.repository()))
         .sorted()
         .toList();
   }
@@ -208,12 +206,11 @@ public final class ImageBackend {
             && filters.matches("stars", min -> Integer.parseInt(min) <= 0);
     return digest(term)
         .<List<SearchResult>>thenApply(digest -> matches ? List.of(result) : List.of())
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof EngineException error
-                        && (error.status() == UNAUTHORIZED || error.status() == 404)
-                    ? CompletableFuture.completedFuture(List.of())
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            failure.getCause() instanceof EngineException error
+                    && (error.status() == UNAUTHORIZED || error.status() == 404)
+                ? CompletableFuture.completedFuture(List.of())
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** Removes the unused images that match; tagged ones only with {@code dangling=false}. */

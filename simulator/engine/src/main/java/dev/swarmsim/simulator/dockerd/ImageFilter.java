@@ -33,20 +33,17 @@ public record ImageFilter(Filters filters) {
             .max()
             .orElse(Long.MIN_VALUE);
     return images.stream()
-        .filter(
-            image ->
-                since < image.info().createdAtNanos() && image.info().createdAtNanos() < before)
+        .filter(image ->
+            since < image.info().createdAtNanos() && image.info().createdAtNanos() < before)
         .filter(image -> filters.matchesBoolean("dangling", image.info().tags().isEmpty()))
-        .filter(
-            image ->
-                filters.matchesLabels("label", image.image().config().process().getLabelsMap()))
-        .map(
-            image ->
-                new LocalImage(
-                    withMatchingTags(image.info()),
-                    image.image(),
-                    image.parentId(),
-                    image.intermediate()))
+        .filter(image ->
+            filters.matchesLabels("label", image.image().config().process().getLabelsMap()))
+        .map(image ->
+            new LocalImage(
+                withMatchingTags(image.info()),
+                image.image(),
+                image.parentId(),
+                image.intermediate()))
         .filter(image -> !filters.has("reference") || !image.info().tags().isEmpty())
         .toList();
   }

@@ -33,27 +33,24 @@ public final class ImagePull {
   public CompletableFuture<?> follow(BiConsumer<String, String> progress) {
     progress.accept(name.digest().orElse(name.tag()), "Pulling from " + RegistryAddress.path(name));
     pull.layers()
-        .forEach(
-            layer ->
-                progress.accept(
-                    layer.getKey(), layer.getValue() ? "Already exists" : "Pulling fs layer"));
+        .forEach(layer ->
+            progress.accept(
+                layer.getKey(), layer.getValue() ? "Already exists" : "Pulling fs layer"));
     return pull.done()
-        .thenRun(
-            () -> {
-              pull.layers().stream()
-                  .filter(layer -> !layer.getValue())
-                  .forEach(layer -> progress.accept(layer.getKey(), "Pull complete"));
-              progress.accept("", "Digest: " + pull.digest());
-              String status = pull.upToDate() ? "Image is up to date" : "Downloaded newer image";
-              progress.accept("", "Status: " + status + " for " + name.pinnedOrTagged());
-            });
+        .thenRun(() -> {
+          pull.layers().stream()
+              .filter(layer -> !layer.getValue())
+              .forEach(layer -> progress.accept(layer.getKey(), "Pull complete"));
+          progress.accept("", "Digest: " + pull.digest());
+          String status = pull.upToDate() ? "Image is up to date" : "Downloaded newer image";
+          progress.accept("", "Status: " + status + " for " + name.pinnedOrTagged());
+        });
   }
 
   /** Waits until the pull is accepted, then reports its progress. */
   public CompletableFuture<?> report(Consumer<ImageProgress> progress) {
     return accepted()
-        .thenCompose(
-            accepted ->
-                follow((id, status) -> progress.accept(new ImageProgress.Status(id, status))));
+        .thenCompose(accepted ->
+            follow((id, status) -> progress.accept(new ImageProgress.Status(id, status))));
   }
 }

@@ -60,12 +60,11 @@ public final class LogAttributes {
     List<String> names = List.of(options.getOrDefault(option, "").split(",", -1));
     String regex = options.getOrDefault(option + "-regex", "");
     Predicate<String> matches = regex.isEmpty() ? name -> false : pattern(regex)::occursIn;
-    all.forEach(
-        (name, value) -> {
-          if (names.contains(name) || matches.test(name)) {
-            selected.put(name, value);
-          }
-        });
+    all.forEach((name, value) -> {
+      if (names.contains(name) || matches.test(name)) {
+        selected.put(name, value);
+      }
+    });
   }
 
   private static GoRegexp pattern(String regex) {

@@ -31,16 +31,14 @@ public final class NetworkBackend {
   public CompletableFuture<List<NetworkInfo>> list(NetworkFilter filter) {
     return networks
         .list()
-        .thenApply(
-            all ->
-                all.stream()
-                    .filter(filter::matches)
-                    .filter(
-                        network ->
-                            !network.swarm()
-                                || networks.hasInstance(network.id())
-                                || filter.matchesAtManagers(network))
-                    .toList());
+        .thenApply(all ->
+            all.stream()
+                .filter(filter::matches)
+                .filter(network ->
+                    !network.swarm()
+                        || networks.hasInstance(network.id())
+                        || filter.matchesAtManagers(network))
+                .toList());
   }
 
   /**
@@ -92,11 +90,9 @@ public final class NetworkBackend {
   /** Removes the unused networks that match, and returns their names. */
   public CompletableFuture<List<String>> prune(Filters filters) {
     var filter = new PruneFilter(filters, clock, "label", "label!", "until");
-    return networks.prune(
-        network ->
-            filter.matches(
-                network.network().getSpec().getAnnotations().getLabelsMap(),
-                network.createdAtNanos()));
+    return networks.prune(network ->
+        filter.matches(
+            network.network().getSpec().getAnnotations().getLabelsMap(), network.createdAtNanos()));
   }
 
   /**
@@ -126,14 +122,13 @@ public final class NetworkBackend {
       return CompletableFuture.completedFuture(spec);
     }
     return candidatesInSwarm(customTargets(spec).toList())
-        .thenApply(
-            inSwarm -> {
-              var resolved = spec.toBuilder();
-              for (var attachment : resolved.getTaskBuilder().getNetworksBuilderList()) {
-                attachment.setTarget(target(inSwarm, local, attachment.getTarget()));
-              }
-              return resolved.build();
-            });
+        .thenApply(inSwarm -> {
+          var resolved = spec.toBuilder();
+          for (var attachment : resolved.getTaskBuilder().getNetworksBuilderList()) {
+            attachment.setTarget(target(inSwarm, local, attachment.getTarget()));
+          }
+          return resolved.build();
+        });
   }
 
   /** Resolves a spec only if it names a local network, which the managers do not know. */

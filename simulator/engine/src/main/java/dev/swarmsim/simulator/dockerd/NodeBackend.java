@@ -64,8 +64,7 @@ public final class NodeBackend {
   /** Removes a node, which must be down unless {@code force} is set. */
   public CompletableFuture<Void> remove(String reference, boolean force) {
     return find(reference)
-        .thenCompose(
-            node ->
-                control.write(r -> r.getRemoveNodeBuilder().setId(node.getId()).setForce(force)));
+        .thenCompose(node ->
+            control.write(r -> r.getRemoveNodeBuilder().setId(node.getId()).setForce(force)));
   }
 }

@@ -32,11 +32,10 @@ public abstract class PayloadBackend<T, S> {
 
   public CompletableFuture<List<T>> list(PayloadFilter filter) {
     return list()
-        .thenApply(
-            all ->
-                all.stream()
-                    .filter(one -> filter.matches(lookup.id().apply(one), annotations.apply(one)))
-                    .toList());
+        .thenApply(all ->
+            all.stream()
+                .filter(one -> filter.matches(lookup.id().apply(one), annotations.apply(one)))
+                .toList());
   }
 
   /** Finds an object by id, name or id prefix. */

@@ -38,12 +38,11 @@ public final class ServiceBackend {
 
   public CompletableFuture<List<Listed>> list(ServiceFilter filter) {
     return fetch(List.of())
-        .thenApply(
-            all ->
-                IntStream.range(0, all.getServicesCount())
-                    .filter(i -> filter.matches(all.getServices(i)))
-                    .mapToObj(i -> new Listed(all.getServices(i), count(all, i)))
-                    .toList());
+        .thenApply(all ->
+            IntStream.range(0, all.getServicesCount())
+                .filter(i -> filter.matches(all.getServices(i)))
+                .mapToObj(i -> new Listed(all.getServices(i), count(all, i)))
+                .toList());
   }
 
   private static ControlReply.ServiceCount count(ControlReply.Services all, int index) {
@@ -69,14 +68,13 @@ public final class ServiceBackend {
       return CompletableFuture.completedFuture(spec);
     }
     return list()
-        .thenApply(
-            services -> {
-              var named = spec.toBuilder();
-              named
-                  .getAnnotationsBuilder()
-                  .setName(ServiceNameGenerator.choose(services, clock.nowNanos()));
-              return named.build();
-            });
+        .thenApply(services -> {
+          var named = spec.toBuilder();
+          named
+              .getAnnotationsBuilder()
+              .setName(ServiceNameGenerator.choose(services, clock.nowNanos()));
+          return named.build();
+        });
   }
 
   /**

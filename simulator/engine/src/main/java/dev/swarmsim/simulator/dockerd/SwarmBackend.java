@@ -39,11 +39,10 @@ public final class SwarmBackend {
   public CompletableFuture<Void> awaitReady(String nodeId) {
     return new NodeBackend(control)
         .find(nodeId)
-        .thenCompose(
-            node ->
-                node.getStatus().getState() == NodeStatus.State.READY
-                    ? CompletableFuture.completedFuture(null)
-                    : clock.sleep(POLL_NANOS).thenCompose(slept -> awaitReady(nodeId)));
+        .thenCompose(node ->
+            node.getStatus().getState() == NodeStatus.State.READY
+                ? CompletableFuture.completedFuture(null)
+                : clock.sleep(POLL_NANOS).thenCompose(slept -> awaitReady(nodeId)));
   }
 
   public CompletableFuture<Cluster> inspect() {

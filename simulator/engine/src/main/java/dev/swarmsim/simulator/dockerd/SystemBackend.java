@@ -36,10 +36,9 @@ public final class SystemBackend {
     filters.allowKeys("capability", "enabled");
     filters.allowBooleans("enabled");
     return PluginInfo.allOf(engine.info().description()).stream()
-        .filter(
-            plugin ->
-                filters.matchesBoolean("enabled", true)
-                    && filters.matches("capability", plugin.capabilities()::contains))
+        .filter(plugin ->
+            filters.matchesBoolean("enabled", true)
+                && filters.matches("capability", plugin.capabilities()::contains))
         .toList();
   }
 
@@ -94,11 +93,10 @@ public final class SystemBackend {
         };
     sinceNanos
         .or(() -> untilNanos.map(end -> Long.MIN_VALUE))
-        .ifPresent(
-            since ->
-                engine.events().stream()
-                    .filter(event -> since <= event.timeNanos() && event.timeNanos() <= until)
-                    .forEach(filtered));
+        .ifPresent(since ->
+            engine.events().stream()
+                .filter(event -> since <= event.timeNanos() && event.timeNanos() <= until)
+                .forEach(filtered));
     if (until <= clock.nowNanos()) {
       onEnd.run();
       return Optional.empty();

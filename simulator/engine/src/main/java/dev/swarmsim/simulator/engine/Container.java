@@ -125,10 +125,9 @@ public record Container(
   public boolean hasOwnPorts() {
     return task.getNetworksList().stream()
         .map(NetworkAttachment::getNetwork)
-        .anyMatch(
-            network ->
-                !network.getSpec().getInternal()
-                    && !network.getDriverState().getName().matches("host|null|macvlan|ipvlan"));
+        .anyMatch(network ->
+            !network.getSpec().getInternal()
+                && !network.getDriverState().getName().matches("host|null|macvlan|ipvlan"));
   }
 
   /** Returns the addresses on which a host port listens. */

@@ -26,12 +26,11 @@ final class BalancerAddresses {
     var taken = new HashSet<List<String>>();
     var attached = new HashSet<List<String>>();
     all.getServicesList()
-        .forEach(
-            service ->
-                service
-                    .getEndpoint()
-                    .getVirtualIpsList()
-                    .forEach(ip -> taken.add(List.of(ip.getNetworkId(), ip.getAddress()))));
+        .forEach(service ->
+            service
+                .getEndpoint()
+                .getVirtualIpsList()
+                .forEach(ip -> taken.add(List.of(ip.getNetworkId(), ip.getAddress()))));
     for (Task task : all.getTasksList()) {
       if (task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE
           || task.getDesiredStateValue() <= TaskState.RUNNING_VALUE) {
@@ -45,10 +44,9 @@ final class BalancerAddresses {
     for (Network network : all.getNetworksList()) {
       List<Node.Builder> nodes =
           all.getNodesBuilderList().stream()
-              .filter(
-                  node ->
-                      Networks.isIngress(network)
-                          || attached.contains(List.of(network.getId(), node.getId())))
+              .filter(node ->
+                  Networks.isIngress(network)
+                      || attached.contains(List.of(network.getId(), node.getId())))
               .toList();
       List<String> free =
           network.getIpam().getConfigsList().stream()

@@ -85,15 +85,14 @@ public record HiddenValues(String key) {
     var hidden = new EnumMap<PrivateFields.Kind, Set<String>>(PrivateFields.Kind.class);
     Function<String, PrivateFields> of =
         owner ->
-            new PrivateFields(
-                (kind, name, value) -> {
-                  if (isHidden(value.toStringUtf8())) {
-                    return Optional.empty();
-                  }
-                  String placeholder = placeholder(owner, name, value);
-                  hidden.computeIfAbsent(kind, unused -> new HashSet<>()).add(placeholder);
-                  return Optional.of(placeholder);
-                });
+            new PrivateFields((kind, name, value) -> {
+              if (isHidden(value.toStringUtf8())) {
+                return Optional.empty();
+              }
+              String placeholder = placeholder(owner, name, value);
+              hidden.computeIfAbsent(kind, unused -> new HashSet<>()).add(placeholder);
+              return Optional.of(placeholder);
+            });
     StoreSnapshot.Builder all = capture.objects().toBuilder();
     all.getClustersBuilder(0).getSpecBuilder().clearExternalCas();
     all.getClustersBuilderList().forEach(cluster -> of.apply(cluster.getId()).replaceIn(cluster));
@@ -118,12 +117,11 @@ public record HiddenValues(String key) {
     if (!hidden.isEmpty()) {
       notes.addFirst(
           hidden.entrySet().stream()
-              .map(
-                  kind ->
-                      kind.getValue().size()
-                          + " "
-                          + kind.getKey().noun
-                          + (kind.getValue().size() == 1 ? "" : "s"))
+              .map(kind ->
+                  kind.getValue().size()
+                      + " "
+                      + kind.getKey().noun
+                      + (kind.getValue().size() == 1 ? "" : "s"))
               .collect(Collectors.joining(", ", "left out: ", NOTE_ENDING)));
     }
     return new SwarmCapture(

@@ -30,10 +30,8 @@ public final class ImportSummary {
             .collect(Collectors.toSet());
     long running =
         objects.getTasksList().stream()
-            .filter(
-                task ->
-                    task.getStatus().getState() == TaskState.RUNNING
-                        && live.contains(task.getNodeId()))
+            .filter(task ->
+                task.getStatus().getState() == TaskState.RUNNING && live.contains(task.getNodeId()))
             .count();
     List<String> down =
         objects.getNodesList().stream()

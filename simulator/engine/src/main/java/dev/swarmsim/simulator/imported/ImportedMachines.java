@@ -127,14 +127,13 @@ final class ImportedMachines {
     var units = new TreeMap<String, HostSetup.Units>();
     resources.getGenericList().stream()
         .collect(Collectors.groupingBy(GenericResource::getKind))
-        .forEach(
-            (kind, pieces) ->
-                units.put(
-                    kind,
-                    pieces.getFirst().getName().isEmpty()
-                        ? new HostSetup.Units.Discrete(pieces.getFirst().getCount())
-                        : new HostSetup.Units.Named(
-                            pieces.stream().map(GenericResource::getName).toList())));
+        .forEach((kind, pieces) ->
+            units.put(
+                kind,
+                pieces.getFirst().getName().isEmpty()
+                    ? new HostSetup.Units.Discrete(pieces.getFirst().getCount())
+                    : new HostSetup.Units.Named(
+                        pieces.stream().map(GenericResource::getName).toList())));
     return units;
   }
 }

@@ -106,19 +106,15 @@ public final class NodeContents {
   /** Returns a sentence for each thing that only some nodes have. */
   List<String> notes(UnaryOperator<String> machineOfId) {
     var notes = new ArrayList<String>();
-    present.forEach(
-        (need, nodes) -> {
-          var lacking = new TreeSet<String>();
-          nodes.keySet().stream()
-              .filter(id -> !nodes.get(id))
-              .map(machineOfId)
-              .forEach(lacking::add);
-          if (lacking.size() < nodes.size()) {
-            notes.add(
-                "assumed: %s is still missing on %s"
-                    .formatted(need.name(), ImportSummary.names(lacking)));
-          }
-        });
+    present.forEach((need, nodes) -> {
+      var lacking = new TreeSet<String>();
+      nodes.keySet().stream().filter(id -> !nodes.get(id)).map(machineOfId).forEach(lacking::add);
+      if (lacking.size() < nodes.size()) {
+        notes.add(
+            "assumed: %s is still missing on %s"
+                .formatted(need.name(), ImportSummary.names(lacking)));
+      }
+    });
     return notes;
   }
 }

@@ -65,10 +65,9 @@ final class ObservedBehaviours {
     objects.getTasksList().stream()
         .sorted(Comparator.comparingLong(task -> task.getMeta().getCreatedAt()))
         .collect(Collectors.groupingBy(Key::of, LinkedHashMap::new, Collectors.toList()))
-        .forEach(
-            (key, tasks) ->
-                ending(services.get(key.serviceId()), tasks, capturedNanos)
-                    .ifPresent(ending -> add(key, tasks.getLast(), ending)));
+        .forEach((key, tasks) ->
+            ending(services.get(key.serviceId()), tasks, capturedNanos)
+                .ifPresent(ending -> add(key, tasks.getLast(), ending)));
     for (Task task : objects.getTasksList()) {
       if (task.getStatus().getState() == TaskState.RUNNING) {
         missingImages.remove(task.getSpec().getContainer().getImage());
@@ -126,10 +125,9 @@ final class ObservedBehaviours {
     boolean exits = last.getStatus().getErr().isEmpty() || last.getStatus().getExitCode() != 0;
     boolean works =
         tasks.stream()
-            .anyMatch(
-                task ->
-                    task.getStatus().getState() == TaskState.RUNNING
-                        && (!exits || capturedNanos - task.getStatus().getTimestamp() > longest));
+            .anyMatch(task ->
+                task.getStatus().getState() == TaskState.RUNNING
+                    && (!exits || capturedNanos - task.getStatus().getTimestamp() > longest));
     boolean repeats =
         ended.stream().map(ObservedBehaviours::slot).distinct().count() < ended.size()
             || ended.size() == tasks.size()

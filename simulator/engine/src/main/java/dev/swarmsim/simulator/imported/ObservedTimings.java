@@ -53,30 +53,27 @@ final class ObservedTimings {
     var killed = new TreeSet<String>();
     objects.getTasksList().stream()
         .collect(Collectors.groupingBy(Task::getServiceId))
-        .forEach(
-            (id, tasks) -> {
-              String name = tasks.getFirst().getServiceAnnotations().getName();
-              fastestStartNanos(tasks, nodes)
-                  .filter(nanos -> nanos >= MIN_START_NANOS && nanos <= MAX_START_NANOS)
-                  .ifPresent(
-                      nanos -> {
-                        startNanos.put(id, nanos);
-                        tasks.stream()
-                            .filter(task -> showsStart(task, nodes))
-                            .forEach(
-                                task -> measuredImages.add(List.of(id, image(task.getSpec()))));
-                        slow.add(name + " " + TimeUnit.NANOSECONDS.toSeconds(nanos) + "s");
-                      });
-              if (tasks.stream()
-                  .map(Task::getStatus)
-                  .filter(status -> status.getState() == TaskState.SHUTDOWN)
-                  .max(Comparator.comparingLong(TaskStatus::getTimestamp))
-                  .filter(status -> status.getExitCode() == KILLED)
-                  .isPresent()) {
-                ignoringSigterm.add(id);
-                killed.add(name);
-              }
-            });
+        .forEach((id, tasks) -> {
+          String name = tasks.getFirst().getServiceAnnotations().getName();
+          fastestStartNanos(tasks, nodes)
+              .filter(nanos -> nanos >= MIN_START_NANOS && nanos <= MAX_START_NANOS)
+              .ifPresent(nanos -> {
+                startNanos.put(id, nanos);
+                tasks.stream()
+                    .filter(task -> showsStart(task, nodes))
+                    .forEach(task -> measuredImages.add(List.of(id, image(task.getSpec()))));
+                slow.add(name + " " + TimeUnit.NANOSECONDS.toSeconds(nanos) + "s");
+              });
+          if (tasks.stream()
+              .map(Task::getStatus)
+              .filter(status -> status.getState() == TaskState.SHUTDOWN)
+              .max(Comparator.comparingLong(TaskStatus::getTimestamp))
+              .filter(status -> status.getExitCode() == KILLED)
+              .isPresent()) {
+            ignoringSigterm.add(id);
+            killed.add(name);
+          }
+        });
     if (!slow.isEmpty()) {
       notes.add("measured: time to start a task: " + ImportSummary.names(slow));
     }
@@ -117,11 +114,10 @@ final class ObservedTimings {
 
   private static Optional<Long> fastestStartNanos(List<Task> tasks, Map<String, Node> nodes) {
     return tasks.stream().collect(Collectors.groupingBy(ObservedBehaviours::slot)).values().stream()
-        .flatMap(
-            slot ->
-                slot.stream()
-                    .filter(task -> showsStart(task, nodes))
-                    .map(task -> startNanos(task, slot)))
+        .flatMap(slot ->
+            slot.stream()
+                .filter(task -> showsStart(task, nodes))
+                .map(task -> startNanos(task, slot)))
         .min(Comparator.naturalOrder());
   }
 

@@ -103,12 +103,11 @@ public final class PrivateFields {
 
   private static Map<String, Object> options(JsonTree map, ValueMask mask) {
     Map<String, Object> options = map.fields();
-    options.replaceAll(
-        (key, value) ->
-            DOCKER_KEY.matcher(key).matches()
-                    || PublicParts.LOCAL_VOLUME.matcher(key + "=" + value).matches()
-                ? value
-                : mask.text(key, map.text(key)));
+    options.replaceAll((key, value) ->
+        DOCKER_KEY.matcher(key).matches()
+                || PublicParts.LOCAL_VOLUME.matcher(key + "=" + value).matches()
+            ? value
+            : mask.text(key, map.text(key)));
     return options;
   }
 

@@ -44,10 +44,8 @@ public final class RootExpiry {
       return file.capture().notes().stream()
           .filter(note -> note.startsWith(NOTE))
           .findFirst()
-          .map(
-              note ->
-                  Duration.between(
-                      file.capturedAt(), Instant.parse(note.substring(NOTE.length()))));
+          .map(note ->
+              Duration.between(file.capturedAt(), Instant.parse(note.substring(NOTE.length()))));
     } catch (DateTimeParseException edited) {
       return Optional.empty();
     }

@@ -24,11 +24,10 @@ final class StatedDefaults {
     objects.getServicesList().forEach(service -> imported.put(service.getId(), service.getSpec()));
     if (!ImportGap.PLACEMENT.isIn(capture)) {
       objects.getTasksList().stream()
-          .filter(
-              task ->
-                  task.getSpec()
-                      .getContainer()
-                      .equals(imported.get(task.getServiceId()).getTask().getContainer()))
+          .filter(task ->
+              task.getSpec()
+                  .getContainer()
+                  .equals(imported.get(task.getServiceId()).getTask().getContainer()))
           .forEach(task -> shownByTask.add(task.getServiceId()));
     }
   }

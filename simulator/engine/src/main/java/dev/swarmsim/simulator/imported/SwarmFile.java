@@ -112,9 +112,8 @@ public final class SwarmFile implements ImportedCluster {
   public String withPublicParts(String value) {
     return HiddenValues.PLACEHOLDER
         .matcher(value)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(publicParts.getOrDefault(found.group(), found.group())));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(publicParts.getOrDefault(found.group(), found.group())));
   }
 
   /** Returns what the tasks show of each node. Internal: not a supported API. */
@@ -204,14 +203,13 @@ public final class SwarmFile implements ImportedCluster {
   /** Returns what was left out or assumed, one sentence each. */
   public List<String> notes() {
     var notes = new ArrayList<>(capture.notes());
-    nodesByMachine.forEach(
-        (machine, node) -> {
-          if (!machine.equals(node.getDescription().getHostname())) {
-            notes.add(
-                "renamed: node %s (\"%s\") is %s in steps and reports"
-                    .formatted(node.getId(), node.getDescription().getHostname(), machine));
-          }
-        });
+    nodesByMachine.forEach((machine, node) -> {
+      if (!machine.equals(node.getDescription().getHostname())) {
+        notes.add(
+            "renamed: node %s (\"%s\") is %s in steps and reports"
+                .formatted(node.getId(), node.getDescription().getHostname(), machine));
+      }
+    });
     notes.addAll(behaviours.notes());
     notes.addAll(contents.notes(this::machine));
     notes.addAll(timings.notes());

@@ -78,12 +78,10 @@ final class UnchangedValues {
   }
 
   private PrivateFields fields(String ownerId) {
-    return new PrivateFields(
-        (kind, name, value) ->
-            hidden.canCompare()
-                ? Optional.of(hidden.placeholder(ownerId, name, value))
-                    .filter(placeholders::contains)
-                : Optional.empty());
+    return new PrivateFields((kind, name, value) ->
+        hidden.canCompare()
+            ? Optional.of(hidden.placeholder(ownerId, name, value)).filter(placeholders::contains)
+            : Optional.empty());
   }
 
   private void adapt(ServiceSpec.Builder spec, TaskSpec imported) {

@@ -98,11 +98,10 @@ public final class ClusterJson {
         .ifPresent(port -> cluster.setDataPathPort(port.intValue()));
     fields
         .object("JoinTokens", "JoinTokens")
-        .ifPresent(
-            tokens -> {
-              tokens.text("Worker").ifPresent(cluster.getJoinTokensBuilder()::setWorker);
-              tokens.text("Manager").ifPresent(cluster.getJoinTokensBuilder()::setManager);
-            });
+        .ifPresent(tokens -> {
+          tokens.text("Worker").ifPresent(cluster.getJoinTokensBuilder()::setWorker);
+          tokens.text("Manager").ifPresent(cluster.getJoinTokensBuilder()::setManager);
+        });
     return cluster.build();
   }
 }

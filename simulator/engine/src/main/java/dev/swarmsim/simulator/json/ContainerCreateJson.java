@@ -94,10 +94,9 @@ public final class ContainerCreateJson {
     }
     Map<String, Object> zero = ContainerTypes.HOST.read(null);
     host.entrySet()
-        .removeIf(
-            field ->
-                !field.getKey().matches(UPDATABLE)
-                    || Objects.equals(field.getValue(), zero.get(field.getKey())));
+        .removeIf(field ->
+            !field.getKey().matches(UPDATABLE)
+                || Objects.equals(field.getValue(), zero.get(field.getKey())));
     if (JsonView.of(host.get("RestartPolicy")).text("Name").isEmpty()) {
       host.remove("RestartPolicy");
     }

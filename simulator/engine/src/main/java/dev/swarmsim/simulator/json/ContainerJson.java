@@ -99,17 +99,16 @@ public final class ContainerJson {
   public static void addOwnAliases(Map<String, Object> inspected) {
     var container = new JsonView(inspected);
     Map<String, Object> networks = container.object("NetworkSettings").object("Networks").copy();
-    networks.replaceAll(
-        (name, settings) -> {
-          Map<String, Object> endpoint = JsonView.of(settings).copy();
-          if (!name.matches("bridge|host|none")) {
-            var aliases = new LinkedHashSet<>(JsonView.of(settings).texts("Aliases"));
-            aliases.add(Image.shortId(container.text("Id")));
-            aliases.add(container.object("Config").text("Hostname"));
-            endpoint.put("Aliases", List.copyOf(aliases));
-          }
-          return endpoint;
-        });
+    networks.replaceAll((name, settings) -> {
+      Map<String, Object> endpoint = JsonView.of(settings).copy();
+      if (!name.matches("bridge|host|none")) {
+        var aliases = new LinkedHashSet<>(JsonView.of(settings).texts("Aliases"));
+        aliases.add(Image.shortId(container.text("Id")));
+        aliases.add(container.object("Config").text("Hostname"));
+        endpoint.put("Aliases", List.copyOf(aliases));
+      }
+      return endpoint;
+    });
     Map<String, Object> settings = container.object("NetworkSettings").copy();
     settings.put("Networks", networks);
     inspected.put("NetworkSettings", settings);

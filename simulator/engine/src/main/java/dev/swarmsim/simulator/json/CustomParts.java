@@ -129,18 +129,16 @@ final class CustomParts {
     var resource = GenericResource.newBuilder();
     piece
         .object("DiscreteResourceSpec", "DiscreteGenericResource")
-        .ifPresent(
-            discrete -> {
-              discrete.text("Kind").ifPresent(resource::setKind);
-              discrete.number("Value", "int64").ifPresent(resource::setCount);
-            });
+        .ifPresent(discrete -> {
+          discrete.text("Kind").ifPresent(resource::setKind);
+          discrete.number("Value", "int64").ifPresent(resource::setCount);
+        });
     piece
         .object("NamedResourceSpec", "NamedGenericResource")
-        .ifPresent(
-            named -> {
-              named.text("Kind").ifPresent(resource::setKind);
-              named.text("Value").ifPresent(resource::setName);
-            });
+        .ifPresent(named -> {
+          named.text("Kind").ifPresent(resource::setKind);
+          named.text("Value").ifPresent(resource::setName);
+        });
     return resource.build();
   }
 }

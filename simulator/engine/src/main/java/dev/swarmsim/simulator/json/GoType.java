@@ -82,14 +82,13 @@ record GoType(String name, Object zero, Decoder decoder) {
           }
           // In the order of the request, because Go reports its first error.
           var given = new TreeMap<String, Object>();
-          object.forEach(
-              (key, value) -> {
-                Field field = byName.get(key.toString());
-                if (field != null) {
-                  String path = (place.path().isEmpty() ? "" : place.path() + ".") + field.name();
-                  given.put(field.name(), field.type().decode(value, new Place(bare, path)));
-                }
-              });
+          object.forEach((key, value) -> {
+            Field field = byName.get(key.toString());
+            if (field != null) {
+              String path = (place.path().isEmpty() ? "" : place.path() + ".") + field.name();
+              given.put(field.name(), field.type().decode(value, new Place(bare, path)));
+            }
+          });
           var decoded = new JsonObject();
           for (Field field : fields) {
             Object value = given.getOrDefault(field.name(), field.type().zero());

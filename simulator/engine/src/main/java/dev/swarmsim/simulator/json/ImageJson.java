@@ -122,12 +122,11 @@ public final class ImageJson {
         .put(
             "Platforms",
             platforms.stream()
-                .map(
-                    platform ->
-                        new JsonObject()
-                            .put("architecture", platform.architecture())
-                            .put("os", "linux")
-                            .build())
+                .map(platform ->
+                    new JsonObject()
+                        .put("architecture", platform.architecture())
+                        .put("os", "linux")
+                        .build())
                 .toList())
         .build();
   }

@@ -36,12 +36,11 @@ public record ImageManifest(
             .put(
                 "layers",
                 image.layers().stream()
-                    .map(
-                        layer ->
-                            descriptor(
-                                "application/vnd.docker.image.rootfs.diff.tar"
-                                    + (layer.digest().equals(layer.diffId()) ? "" : ".gzip"),
-                                layer.blob()))
+                    .map(layer ->
+                        descriptor(
+                            "application/vnd.docker.image.rootfs.diff.tar"
+                                + (layer.digest().equals(layer.diffId()) ? "" : ".gzip"),
+                            layer.blob()))
                     .toList())
             .build(),
         "   ");

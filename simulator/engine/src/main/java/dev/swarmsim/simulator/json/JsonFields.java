@@ -140,14 +140,13 @@ final class JsonFields {
     switch (fields.get(name)) {
       case null -> {}
       case Map<?, ?> object ->
-          object.forEach(
-              (key, value) -> {
-                switch (value) {
-                  case null -> map.put(key.toString(), "");
-                  case String text -> map.put(key.toString(), text);
-                  default -> throw typeError(name, kind(value), "string");
-                }
-              });
+          object.forEach((key, value) -> {
+            switch (value) {
+              case null -> map.put(key.toString(), "");
+              case String text -> map.put(key.toString(), text);
+              default -> throw typeError(name, kind(value), "string");
+            }
+          });
       case Object other -> throw typeError(name, kind(other), "map[string]string");
     }
     return map;

@@ -29,16 +29,15 @@ public final class JsonNulls {
 
   private static Map<String, Object> resolveObject(Map<?, ?> object, Optional<Object> zeroEntry) {
     var resolved = new LinkedHashMap<String, Object>();
-    object.forEach(
-        (key, value) -> {
-          String name = key.toString();
-          if (value == null) {
-            zeroEntry.ifPresent(zero -> resolved.put(name, zero));
-          } else {
-            // The keys of a map are user data, not field names.
-            resolved.put(name, resolveField(zeroEntry.isPresent() ? "" : name, value));
-          }
-        });
+    object.forEach((key, value) -> {
+      String name = key.toString();
+      if (value == null) {
+        zeroEntry.ifPresent(zero -> resolved.put(name, zero));
+      } else {
+        // The keys of a map are user data, not field names.
+        resolved.put(name, resolveField(zeroEntry.isPresent() ? "" : name, value));
+      }
+    });
     return resolved;
   }
 

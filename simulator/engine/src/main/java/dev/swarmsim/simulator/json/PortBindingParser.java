@@ -26,14 +26,13 @@ final class PortBindingParser {
     var ports = new ArrayList<PortConfig>();
     for (String key : settings.config().map("ExposedPorts").keySet()) {
       port(key)
-          .ifPresent(
-              port -> {
-                List<JsonView> bindings = settings.host().object("PortBindings").objects(key);
-                bindings.forEach(binding -> ports.add(bound(port, binding)));
-                if (bindings.isEmpty() && settings.host().flag("PublishAllPorts")) {
-                  ports.add(port);
-                }
-              });
+          .ifPresent(port -> {
+            List<JsonView> bindings = settings.host().object("PortBindings").objects(key);
+            bindings.forEach(binding -> ports.add(bound(port, binding)));
+            if (bindings.isEmpty() && settings.host().flag("PublishAllPorts")) {
+              ports.add(port);
+            }
+          });
     }
     return ports;
   }

@@ -74,18 +74,16 @@ public record ImagePush(
     return sleep
         .apply(LAYER_NANOS)
         .thenCompose(connected -> upload(layer))
-        .exceptionallyCompose(
-            failure -> {
-              if (number == MAX_ATTEMPTS
-                  || !(failure.getCause() instanceof EngineException error)) {
-                return CompletableFuture.failedFuture(failure);
-              }
-              int seconds = number * RETRY_SECONDS;
-              report(layer, "Retrying in " + seconds + " seconds");
-              return sleep
-                  .apply(RegistryClient.delayNanos(error) + TimeUnit.SECONDS.toNanos(seconds))
-                  .thenCompose(waited -> attempt(layer, number + 1));
-            });
+        .exceptionallyCompose(failure -> {
+          if (number == MAX_ATTEMPTS || !(failure.getCause() instanceof EngineException error)) {
+            return CompletableFuture.failedFuture(failure);
+          }
+          int seconds = number * RETRY_SECONDS;
+          report(layer, "Retrying in " + seconds + " seconds");
+          return sleep
+              .apply(RegistryClient.delayNanos(error) + TimeUnit.SECONDS.toNanos(seconds))
+              .thenCompose(waited -> attempt(layer, number + 1));
+        });
   }
 
   private CompletableFuture<String> upload(Layer layer) {
@@ -99,11 +97,10 @@ public record ImagePush(
     }
     return sleep
         .apply(Math.min(layer.sizeBytes(), Tar.MAX_BYTES) * NANOS_PER_BYTE)
-        .thenApply(
-            sent -> {
-              client.finishUpload(location.get(), layer.blob());
-              return "Pushed";
-            });
+        .thenApply(sent -> {
+          client.finishUpload(location.get(), layer.blob());
+          return "Pushed";
+        });
   }
 
   private String finish() {

@@ -142,11 +142,10 @@ public final class RegistryClient {
         address.equals(RegistryAddress.HUB)
             && !name.repository().startsWith(login.username() + "/");
     return ping()
-        .or(
-            () ->
-                foreign
-                    ? Optional.of("denied: requested access to the resource is denied")
-                    : Optional.empty());
+        .or(() ->
+            foreign
+                ? Optional.of("denied: requested access to the resource is denied")
+                : Optional.empty());
   }
 
   /** Fetches the manifest for linux/amd64. */

@@ -107,11 +107,10 @@ public final class RegistryServer {
       case "blobs" ->
           storage
               .get(name, RegistryStorage.LinkKind.LAYER, reference)
-              .map(
-                  blob ->
-                      request.reads()
-                          ? content("application/octet-stream", reference, blob)
-                          : delete(request, name, RegistryStorage.LinkKind.LAYER, reference))
+              .map(blob ->
+                  request.reads()
+                      ? content("application/octet-stream", reference, blob)
+                      : delete(request, name, RegistryStorage.LinkKind.LAYER, reference))
               .orElseGet(() -> RegistryError.BLOB_UNKNOWN.response(reference));
       default -> {
         var uploads = new BlobUploads(storage, name);
@@ -162,15 +161,13 @@ public final class RegistryServer {
     String digest = storage.resolve(name, reference);
     return storage
         .get(name, RegistryStorage.LinkKind.MANIFEST, digest)
-        .map(
-            text ->
-                request.reads()
-                    ? content(ImageManifest.read(text).mediaType(), digest, text)
-                    : delete(request, name, RegistryStorage.LinkKind.MANIFEST, reference))
-        .orElseGet(
-            () ->
-                RegistryError.MANIFEST_UNKNOWN.response(
-                    Map.of(ImageManifest.isDigest(reference) ? "Revision" : "Tag", reference)));
+        .map(text ->
+            request.reads()
+                ? content(ImageManifest.read(text).mediaType(), digest, text)
+                : delete(request, name, RegistryStorage.LinkKind.MANIFEST, reference))
+        .orElseGet(() ->
+            RegistryError.MANIFEST_UNKNOWN.response(
+                Map.of(ImageManifest.isDigest(reference) ? "Revision" : "Tag", reference)));
   }
 
   private RegistryResponse putManifest(String name, String reference, String text) {
@@ -189,16 +186,13 @@ public final class RegistryServer {
         (index
                 ? manifest.platforms().values().stream()
                 : Stream.concat(Stream.of(manifest.config()), manifest.layers().stream()))
-            .filter(
-                part ->
-                    storage
-                        .get(
-                            name,
-                            index
-                                ? RegistryStorage.LinkKind.MANIFEST
-                                : RegistryStorage.LinkKind.LAYER,
-                            part)
-                        .isEmpty())
+            .filter(part ->
+                storage
+                    .get(
+                        name,
+                        index ? RegistryStorage.LinkKind.MANIFEST : RegistryStorage.LinkKind.LAYER,
+                        part)
+                    .isEmpty())
             .findFirst();
     if (missing.isPresent()) {
       return RegistryError.MANIFEST_BLOB_UNKNOWN.response(missing.get());

@@ -80,10 +80,9 @@ final class AmbiguousNames implements PlaneListener {
     return kindsByName.values().stream()
         .filter(kinds -> kinds.size() > 1)
         .findFirst()
-        .map(
-            kinds ->
-                name.ambiguity(
-                    kinds.stream().map(kind -> "a " + kind).toList(),
-                    meaning + "; give them different names"));
+        .map(kinds ->
+            name.ambiguity(
+                kinds.stream().map(kind -> "a " + kind).toList(),
+                meaning + "; give them different names"));
   }
 }

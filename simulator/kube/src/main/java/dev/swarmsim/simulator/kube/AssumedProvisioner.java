@@ -84,16 +84,13 @@ final class AssumedProvisioner implements Controller {
     Tree node =
         objects
             .find(ApiKind.NODE, "", claim.annotations().value(StorageRules.SELECTED_NODE))
-            .orElseGet(
-                () ->
-                    nodes.isEmpty() ? Tree.EMPTY : nodes.get(plan.random().nextInt(nodes.size())));
+            .orElseGet(() ->
+                nodes.isEmpty() ? Tree.EMPTY : nodes.get(plan.random().nextInt(nodes.size())));
     List<Tree> place =
         topologyKeys(type, claim)
             .filter(label -> node.labels().get(label) != null)
-            .map(
-                label ->
-                    Tree.of("key", label, "operator", "In")
-                        .plus("values", node.labels().value(label)))
+            .map(label ->
+                Tree.of("key", label, "operator", "In").plus("values", node.labels().value(label)))
             .toList();
     Tree volume =
         ApiKind.VOLUME
@@ -110,9 +107,8 @@ final class AssumedProvisioner implements Controller {
                 "spec",
                 spec ->
                     driver(type, claim)
-                        .map(
-                            driver ->
-                                spec.put("csi", Tree.of("driver", driver, "volumeHandle", name)))
+                        .map(driver ->
+                            spec.put("csi", Tree.of("driver", driver, "volumeHandle", name)))
                         .orElseGet(() -> spec.with("hostPath.path", "/var/local-path/" + name)))
             .with(
                 "spec.nodeAffinity.required.nodeSelectorTerms",
@@ -147,19 +143,17 @@ final class AssumedProvisioner implements Controller {
 
   private Stream<String> topologyKeys(Tree type, Tree claim) {
     return importedVolume(type)
-        .map(
-            volume ->
-                volume.trees("spec.nodeAffinity.required.nodeSelectorTerms").stream()
-                    .limit(1)
-                    .flatMap(term -> term.trees("matchExpressions").stream())
-                    .map(requirement -> requirement.text("key")))
-        .orElseGet(
-            () ->
-                claim.texts("spec.accessModes").contains("ReadWriteMany")
-                    ? Stream.empty()
-                    : Stream.of(
-                        type.text("provisioner").contains("local")
-                            ? "kubernetes.io/hostname"
-                            : Nodes.ZONE));
+        .map(volume ->
+            volume.trees("spec.nodeAffinity.required.nodeSelectorTerms").stream()
+                .limit(1)
+                .flatMap(term -> term.trees("matchExpressions").stream())
+                .map(requirement -> requirement.text("key")))
+        .orElseGet(() ->
+            claim.texts("spec.accessModes").contains("ReadWriteMany")
+                ? Stream.empty()
+                : Stream.of(
+                    type.text("provisioner").contains("local")
+                        ? "kubernetes.io/hostname"
+                        : Nodes.ZONE));
   }
 }

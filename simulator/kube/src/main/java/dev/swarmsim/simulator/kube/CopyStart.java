@@ -42,22 +42,20 @@ final class CopyStart implements Bootstrap {
     for (String name : infrastructure.names()) {
       PodHost host = software.node(name).host();
       file.node(name)
-          .map(
-              node ->
-                  new ImportedNode(
-                      node,
-                      store.podsOn(name).stream().filter(pod -> !software.isPlanePod(pod)).toList(),
-                      file.programs(),
-                      scripted,
-                      store.dateNanos()))
-          .ifPresent(
-              node -> {
-                nodes.put(name, node);
-                host.startAs(node);
-                if (file.standIns().lazy()) {
-                  node.deferHealthyPods();
-                }
-              });
+          .map(node ->
+              new ImportedNode(
+                  node,
+                  store.podsOn(name).stream().filter(pod -> !software.isPlanePod(pod)).toList(),
+                  file.programs(),
+                  scripted,
+                  store.dateNanos()))
+          .ifPresent(node -> {
+            nodes.put(name, node);
+            host.startAs(node);
+            if (file.standIns().lazy()) {
+              node.deferHealthyPods();
+            }
+          });
       if (file.isUp(name)) {
         host.machine().powered(true);
       } else {

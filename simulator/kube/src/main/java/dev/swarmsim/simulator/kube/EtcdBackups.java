@@ -31,12 +31,11 @@ record EtcdBackups(KubeSoftware cluster) {
               .find(machine)
               .flatMap(
                   pod -> pod.flags().flatMap(flags -> pod.copy(flags.text(EtcdFlags.DATA_DIR))))
-              .orElseThrow(
-                  () ->
-                      new EtcdException(
-                          machine
-                              + " has no data of etcd; only control planes store the cluster's"
-                              + " state"));
+              .orElseThrow(() ->
+                  new EtcdException(
+                      machine
+                          + " has no data of etcd; only control planes store the cluster's"
+                          + " state"));
       cluster.etcd().snapshots().save(name, copy);
       cluster.events().publish(listener -> listener.saved(name, copy::revision));
       report(injection, "the data of etcd on %s is saved as \"%s\"".formatted(machine, name), copy);
@@ -91,10 +90,9 @@ record EtcdBackups(KubeSoftware cluster) {
     cluster
         .node(machine)
         .inaccessible()
-        .ifPresent(
-            reason -> {
-              throw new EtcdException(reason);
-            });
+        .ifPresent(reason -> {
+          throw new EtcdException(reason);
+        });
   }
 
   private EtcdException missing(String name) {

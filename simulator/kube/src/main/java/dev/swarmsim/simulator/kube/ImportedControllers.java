@@ -33,23 +33,20 @@ record ImportedControllers(ClusterFile file, LongSupplier nowNanos) {
   /** Returns the controllers of a controller manager of the copy. */
   List<Controller> adapt(List<Controller> controllers) {
     var adapted = new ArrayList<>(controllers);
-    adapted.replaceAll(
-        one ->
-            one.name().equals("horizontal-pod-autoscaler")
-                ? new AwaitingLoad(one, byUid(ApiKind.AUTOSCALER))
-                : one);
-    adapted.replaceAll(
-        one ->
-            one.name().equals("garbage-collector-controller")
-                ? new Ignoring(
-                    one, change -> !change.after().isDeleting() && hasAbsentOwner(change.after()))
-                : one);
+    adapted.replaceAll(one ->
+        one.name().equals("horizontal-pod-autoscaler")
+            ? new AwaitingLoad(one, byUid(ApiKind.AUTOSCALER))
+            : one);
+    adapted.replaceAll(one ->
+        one.name().equals("garbage-collector-controller")
+            ? new Ignoring(
+                one, change -> !change.after().isDeleting() && hasAbsentOwner(change.after()))
+            : one);
     if (file.standIns().lazy()) {
-      adapted.replaceAll(
-          one ->
-              StartingStore.DERIVING.contains(one.name())
-                  ? new Ignoring(one, this::isDerivedFrom)
-                  : one);
+      adapted.replaceAll(one ->
+          StartingStore.DERIVING.contains(one.name())
+              ? new Ignoring(one, this::isDerivedFrom)
+              : one);
     }
     adapted.add(new AssumedProvisioner(file.capture()));
     if (!file.standIns().operators().isEmpty()) {
@@ -126,11 +123,10 @@ record ImportedControllers(ClusterFile file, LongSupplier nowNanos) {
               .tree("spec")
               .equals(imported.getOrDefault(scaler.uid(), Tree.EMPTY).tree("spec"))
           && Stream.of(SimAnnotations.CPU_LOAD, SimAnnotations.MEMORY_LOAD)
-              .allMatch(
-                  load ->
-                      SimAnnotations.load(target, load)
-                          .or(() -> SimAnnotations.load(target.tree("spec.template"), load))
-                          .isEmpty());
+              .allMatch(load ->
+                  SimAnnotations.load(target, load)
+                      .or(() -> SimAnnotations.load(target.tree("spec.template"), load))
+                      .isEmpty());
     }
   }
 

@@ -129,9 +129,8 @@ final class KubeFacts extends KeptFacts {
     List<EtcdPeer> voters = group().table().voters();
     return cluster.liveMembers().stream()
         .map(name -> cluster.node(name).etcd().orElseThrow())
-        .filter(
-            member ->
-                voters.stream().anyMatch(voter -> voter.number() == member.raft().id().value()))
+        .filter(member ->
+            voters.stream().anyMatch(voter -> voter.number() == member.raft().id().value()))
         .map(EtcdMember::machine)
         .toList();
   }
@@ -254,12 +253,11 @@ final class KubeFacts extends KeptFacts {
   public int managersReachable() {
     List<String> voters = liveVoters();
     return voters.stream()
-        .mapToInt(
-            one ->
-                (int)
-                    voters.stream()
-                        .filter(other -> one.equals(other) || cluster.connected(one, other))
-                        .count())
+        .mapToInt(one ->
+            (int)
+                voters.stream()
+                    .filter(other -> one.equals(other) || cluster.connected(one, other))
+                    .count())
         .max()
         .orElse(0);
   }
@@ -322,10 +320,9 @@ final class KubeFacts extends KeptFacts {
     return (int)
         names(node)
             .map(this::host)
-            .filter(
-                host ->
-                    cluster.network().fromOutside(host, port).stream()
-                        .allMatch(Route.Open.class::isInstance))
+            .filter(host ->
+                cluster.network().fromOutside(host, port).stream()
+                    .allMatch(Route.Open.class::isInstance))
             .count();
   }
 

@@ -336,10 +336,8 @@ public final class KubeNode implements NodeSoftware {
             port,
             kinds,
             controllers));
-    kubeadm.ifPresent(
-        own ->
-            own.contain(
-                elected.get(process.name()), PlaneProgram.named(process.name()).orElseThrow()));
+    kubeadm.ifPresent(own ->
+        own.contain(elected.get(process.name()), PlaneProgram.named(process.name()).orElseThrow()));
   }
 
   /** Returns the API servers behind the cluster's load balancer. Each node begins with another. */
@@ -404,11 +402,10 @@ public final class KubeNode implements NodeSoftware {
     host.machine()
         .process(isStaticPod(ETCD) ? KUBELET : ETCD)
         .filter(process -> hasFailed())
-        .ifPresent(
-            process -> {
-              infrastructure.kill(name, process);
-              infrastructure.start(name, Start.CLEAN);
-            });
+        .ifPresent(process -> {
+          infrastructure.kill(name, process);
+          infrastructure.start(name, Start.CLEAN);
+        });
   }
 
   @Override

@@ -148,11 +148,10 @@ final class KubeQuietTime implements PlaneListener, InfrastructureListener {
   /** Returns whether heartbeats use something up: space in etcd or on a disk, or a crash point. */
   private boolean heartbeatsCount() {
     return cluster.etcdMachines().stream()
-        .anyMatch(
-            name ->
-                new EtcdSpace(cluster).isTight(name)
-                    || infrastructure.machine(name).disk().faults().limited()
-                    || infrastructure.machine(name).crashTrigger().isArmed());
+        .anyMatch(name ->
+            new EtcdSpace(cluster).isTight(name)
+                || infrastructure.machine(name).disk().faults().limited()
+                || infrastructure.machine(name).crashTrigger().isArmed());
   }
 
   /** Returns whether a request waits for a timeout, or the next heartbeat may be rejected. */

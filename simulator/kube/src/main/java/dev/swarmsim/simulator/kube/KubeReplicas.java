@@ -79,14 +79,13 @@ public record KubeReplicas(KubeSoftware cluster) {
     }
     Tree about = event.tree("involvedObject");
     return workloadOf(about)
-        .map(
-            key ->
-                new WorkloadEvent(
-                    change.timeNanos(),
-                    key,
-                    about.text("uid"),
-                    event.text("reason"),
-                    event.text("type").equals("Warning")));
+        .map(key ->
+            new WorkloadEvent(
+                change.timeNanos(),
+                key,
+                about.text("uid"),
+                event.text("reason"),
+                event.text("type").equals("Warning")));
   }
 
   /** The object may be gone, so its workload is found by cutting off the generated suffixes. */

@@ -182,23 +182,21 @@ public final class KubeSoftware implements MachineSoftware {
             setup.staticPods().map(tools -> tools.apply(this)));
     infrastructure
         .names()
-        .forEach(
-            name ->
-                nodes.put(
-                    name,
-                    new KubeNode(
-                        shared,
-                        new PodHost(
-                            infrastructure, name, setup.behaviours(), network, loads, activity))));
+        .forEach(name ->
+            nodes.put(
+                name,
+                new KubeNode(
+                    shared,
+                    new PodHost(
+                        infrastructure, name, setup.behaviours(), network, loads, activity))));
     this.staticPods = setup.staticPods().isPresent();
     if (staticPods) {
       etcd.keepDataIn(name -> node(name).host().files());
       wakeProbesOnChanges();
     }
     etcd.form(controlPlanes);
-    nodes.forEach(
-        (name, node) ->
-            node.kubeadm().ifPresent(own -> own.install(name.equals(controlPlanes.getFirst()))));
+    nodes.forEach((name, node) ->
+        node.kubeadm().ifPresent(own -> own.install(name.equals(controlPlanes.getFirst()))));
     controlPlanes.forEach(this::connectLoopback);
   }
 
@@ -237,11 +235,10 @@ public final class KubeSoftware implements MachineSoftware {
   boolean arePlanePodsReady() {
     return !staticPods
         || objects().all(ApiKind.POD).stream()
-                .filter(
-                    pod ->
-                        isPlanePod(pod)
-                            && Pods.isReady(pod)
-                            && node(Pods.node(pod)).host().isReady(pod.uid()))
+                .filter(pod ->
+                    isPlanePod(pod)
+                        && Pods.isReady(pod)
+                        && node(Pods.node(pod)).host().isReady(pod.uid()))
                 .count()
             >= PlaneProgram.values().length
                 * controlPlanes.stream()
@@ -446,11 +443,10 @@ public final class KubeSoftware implements MachineSoftware {
                 >= controlPlanes.size() + withRole(KubeNode.Role.WORKER).size() + 2
             && objects.find(ApiKind.SERVICE_ACCOUNT, "default", "default").isPresent()
             && objects.all(ApiKind.NODE).stream()
-                .allMatch(
-                    node ->
-                        node.has("spec.podCIDR")
-                            && Nodes.taints(node).stream()
-                                .noneMatch(taint -> taint.text("key").equals(Nodes.NOT_READY)));
+                .allMatch(node ->
+                    node.has("spec.podCIDR")
+                        && Nodes.taints(node).stream()
+                            .noneMatch(taint -> taint.text("key").equals(Nodes.NOT_READY)));
     if (usable && arePlanePodsReady()) {
       formed.complete(null);
     } else {

@@ -97,11 +97,10 @@ public final class KubeadmNode implements PlaneContainers.Machine, EtcdPod.Manif
   private Optional<String> serverOf(KubeletConfig config) {
     return Optional.of(config.server())
         .filter(address -> address.endsWith(PORT))
-        .map(
-            address ->
-                address
-                    .replace(PORT, "")
-                    .replaceFirst("^(localhost|127\\.0\\.0\\.1)$", files.machine()))
+        .map(address ->
+            address
+                .replace(PORT, "")
+                .replaceFirst("^(localhost|127\\.0\\.0\\.1)$", files.machine()))
         .flatMap(new EtcdUrls(infrastructure)::machine);
   }
 
@@ -167,10 +166,9 @@ public final class KubeadmNode implements PlaneContainers.Machine, EtcdPod.Manif
         "\"Kubelet version\" kubeletVersion=\"" + KubeletProcess.VERSION + "\"");
     config
         .manifests()
-        .ifPresent(
-            path ->
-                journal.klog(
-                    'I', "kubelet.go:387", "\"Adding static pod path\" path=" + TreeJson.of(path)));
+        .ifPresent(path ->
+            journal.klog(
+                'I', "kubelet.go:387", "\"Adding static pod path\" path=" + TreeJson.of(path)));
     boolean isBalanced = isBalanced(config);
     Optional<String> server = serverOf(config);
     boolean isOwn = server.equals(Optional.of(files.machine()));
@@ -181,11 +179,8 @@ public final class KubeadmNode implements PlaneContainers.Machine, EtcdPod.Manif
             journal,
             isBalanced ? balanced : () -> List.of(server.orElse(files.machine()) + PORT),
             isOwn || (server.isEmpty() && !isBalanced)
-                ? Optional.of(
-                    () ->
-                        !isOwn
-                            || (apiServer().isEmpty()
-                                && containers.hasRun(PlaneProgram.API_SERVER)))
+                ? Optional.of(() ->
+                    !isOwn || (apiServer().isEmpty() && containers.hasRun(PlaneProgram.API_SERVER)))
                 : Optional.empty(),
             (request, result) -> logKubeletFailure(config.server(), request, result)));
   }
@@ -287,11 +282,8 @@ public final class KubeadmNode implements PlaneContainers.Machine, EtcdPod.Manif
   boolean backsOff() {
     return Stream.of(PlaneProgram.values())
         .flatMap(program -> containers.newest(program).stream())
-        .anyMatch(
-            one ->
-                !one.runs()
-                    || one.isStopping()
-                    || (one.instance().attempt() > 0 && lacksStore(one)));
+        .anyMatch(one ->
+            !one.runs() || one.isStopping() || (one.instance().attempt() > 0 && lacksStore(one)));
   }
 
   private boolean lacksStore(PlaneContainer container) {

@@ -71,12 +71,10 @@ final class PlaneNetworkFaults implements ConnectionFilter {
       return Optional.of("traffic between pods").filter(traffic -> coversPods(rule));
     }
     return Optional.of("visitors")
-        .filter(
-            visitors ->
-                rule.peers().isEmpty()
-                    && rule.targets().stream()
-                        .anyMatch(
-                            name -> PodNetwork.offers(cluster.node(name).host(), rule.value())));
+        .filter(visitors ->
+            rule.peers().isEmpty()
+                && rule.targets().stream()
+                    .anyMatch(name -> PodNetwork.offers(cluster.node(name).host(), rule.value())));
   }
 
   /** Every node forwards to the pods of all others, so one end with a pod is enough. */
@@ -84,12 +82,10 @@ final class PlaneNetworkFaults implements ConnectionFilter {
     return cluster.nodes().stream()
         .map(KubeNode::host)
         .filter(host -> host.sandboxes().stream().anyMatch(PodHost.Sandbox::hasOwnAddress))
-        .anyMatch(
-            host ->
-                infrastructure.names().stream()
-                    .anyMatch(
-                        other ->
-                            rule.covers(host.name(), other) || rule.covers(other, host.name())));
+        .anyMatch(host ->
+            infrastructure.names().stream()
+                .anyMatch(
+                    other -> rule.covers(host.name(), other) || rule.covers(other, host.name())));
   }
 
   /** Gives a machine an unused address, and resets its connections. */

@@ -47,20 +47,17 @@ public record PodState(Word word, String detail) {
     }
     return waiting(pod)
         .map(status -> new PodState(Word.WAITING, status.text("state.waiting.reason")))
-        .orElseGet(
-            () ->
-                new PodState(
-                    Pods.phase(pod).equals("Running") ? Word.NOT_READY : Word.STARTING, ""));
+        .orElseGet(() ->
+            new PodState(Pods.phase(pod).equals("Running") ? Word.NOT_READY : Word.STARTING, ""));
   }
 
   /** Returns the status of the first container that waits because of an error. */
   public static Optional<Tree> waiting(Tree pod) {
     return Stream.of("status.initContainerStatuses", "status.containerStatuses")
         .flatMap(path -> pod.trees(path).stream())
-        .filter(
-            status ->
-                !List.of("", "ContainerCreating", "PodInitializing")
-                    .contains(status.text("state.waiting.reason")))
+        .filter(status ->
+            !List.of("", "ContainerCreating", "PodInitializing")
+                .contains(status.text("state.waiting.reason")))
         .findFirst();
   }
 
@@ -81,13 +78,11 @@ public record PodState(Word word, String detail) {
    */
   public static Optional<String> unknownProbePort(Tree pod, Tree status) {
     return Pods.lastingContainers(pod)
-        .filter(
-            container ->
-                container.text("name").equals(status.text("name")) && status.has("state.running"))
-        .flatMap(
-            container ->
-                Stream.of("startupProbe", "readinessProbe")
-                    .flatMap(probe -> Pods.unknownPort(container, container.tree(probe)).stream()))
+        .filter(container ->
+            container.text("name").equals(status.text("name")) && status.has("state.running"))
+        .flatMap(container ->
+            Stream.of("startupProbe", "readinessProbe")
+                .flatMap(probe -> Pods.unknownPort(container, container.tree(probe)).stream()))
         .findFirst();
   }
 }

@@ -124,15 +124,12 @@ final class KubeQuietTimeTest {
       }
       var changes = new TreeMap<String, List<Long>>();
       KubeCluster.of(stage.cluster())
-          .onCommit(
-              change -> {
-                String state = state(change.after());
-                if (!state.isEmpty() && !state.equals(state(change.before()))) {
-                  changes
-                      .computeIfAbsent(state, unused -> new ArrayList<>())
-                      .add(change.timeNanos());
-                }
-              });
+          .onCommit(change -> {
+            String state = state(change.after());
+            if (!state.isEmpty() && !state.equals(state(change.before()))) {
+              changes.computeIfAbsent(state, unused -> new ArrayList<>()).add(change.timeNanos());
+            }
+          });
       stage.schedule(scenario.steps());
       var skipped = new AtomicLong();
       if (skips) {

@@ -36,12 +36,11 @@ class KubectlCustomResourcesTest {
         Stream.of(Files.readString(DIRECTORY.resolve("transcript.txt")).split("(?m)^\\$ ", -1))
             .skip(1)
             .map(step -> step.split("\n", 2))
-            .map(
-                step ->
-                    () -> {
-                      var printed =
-                          commands.run("kubectl", "cp1", step[0], TimeUnit.MINUTES.toNanos(1));
-                      assertEquals(step[1], printed.stdout() + printed.stderr(), step[0]);
-                    }));
+            .map(step ->
+                () -> {
+                  var printed =
+                      commands.run("kubectl", "cp1", step[0], TimeUnit.MINUTES.toNanos(1));
+                  assertEquals(step[1], printed.stdout() + printed.stderr(), step[0]);
+                }));
   }
 }

@@ -159,23 +159,21 @@ final class ApiConnection {
   }
 
   CompletableFuture<ApiResult> send(ApiRequest request) {
-    return call(
-        (process, server, response) -> {
-          if (lacksRoles()) {
-            response.complete(
-                Authorizer.withoutRoles(ApiUser.ADMIN.user(), access(server, request, false))
-                    .result());
-          } else if (identity.isAdmin()) {
-            server.handle(request, response::complete);
-          } else {
-            server.withRoles(
-                response::complete,
-                () -> {
-                  require(server, access(server, request, false));
-                  server.handle(identity.sending(request), response::complete);
-                });
-          }
-        });
+    return call((process, server, response) -> {
+      if (lacksRoles()) {
+        response.complete(
+            Authorizer.withoutRoles(ApiUser.ADMIN.user(), access(server, request, false)).result());
+      } else if (identity.isAdmin()) {
+        server.handle(request, response::complete);
+      } else {
+        server.withRoles(
+            response::complete,
+            () -> {
+              require(server, access(server, request, false));
+              server.handle(identity.sending(request), response::complete);
+            });
+      }
+    });
   }
 
   /** Runs an exchange on the server, and delivers its result as an event of its own. */
@@ -195,11 +193,10 @@ final class ApiConnection {
               sleep(LATENCY_NANOS),
               () -> {
                 CompletableFuture<?> unused =
-                    response.handle(
-                        (result, failure) ->
-                            failure == null
-                                ? delivered.complete(result)
-                                : delivered.completeExceptionally(failure));
+                    response.handle((result, failure) ->
+                        failure == null
+                            ? delivered.complete(result)
+                            : delivered.completeExceptionally(failure));
               });
         });
     atEnd(delivered, cancel);
@@ -238,10 +235,8 @@ final class ApiConnection {
                 UNABLE
                     + "net/http: request canceled (Client.Timeout exceeded while awaiting headers)",
                 1)),
-        process.onExit(
-            () ->
-                response.completeExceptionally(
-                    KubectlException.fatal(UNABLE + "unexpected EOF", 1))));
+        process.onExit(() ->
+            response.completeExceptionally(KubectlException.fatal(UNABLE + "unexpected EOF", 1))));
     // A paused process accepts no connection.
     EventQueue.Scheduled handshake =
         infrastructure
@@ -251,22 +246,20 @@ final class ApiConnection {
                 () ->
                     response.completeExceptionally(
                         KubectlException.fatal(UNABLE + "net/http: TLS handshake timeout", 1)));
-    process.serve(
-        server -> {
-          handshake.cancel();
-          process
-              .certificateError()
-              .ifPresent(
-                  error ->
-                      response.completeExceptionally(KubectlException.fatal(UNABLE + error, 1)));
-          try {
-            if (!response.isDone()) {
-              exchange.serve(process, server, response);
-            }
-          } catch (ApiError rejected) {
-            response.completeExceptionally(new KubectlException(rejected.result()));
-          }
-        });
+    process.serve(server -> {
+      handshake.cancel();
+      process
+          .certificateError()
+          .ifPresent(
+              error -> response.completeExceptionally(KubectlException.fatal(UNABLE + error, 1)));
+      try {
+        if (!response.isDone()) {
+          exchange.serve(process, server, response);
+        }
+      } catch (ApiError rejected) {
+        response.completeExceptionally(new KubectlException(rejected.result()));
+      }
+    });
   }
 
   /**
@@ -288,33 +281,30 @@ final class ApiConnection {
 
   private void watch(ApiRequest request, Predicate<Tree> test, CompletableFuture<Void> passed) {
     CompletableFuture<Boolean> attempt =
-        call(
-            (process, server, response) -> {
-              require(server, access(server, request, true));
-              server.whenRecent(
-                  request,
-                  failed -> response.complete(false),
-                  () -> subscribe(server.watchCache(), request, test, response));
-            });
+        call((process, server, response) -> {
+          require(server, access(server, request, true));
+          server.whenRecent(
+              request,
+              failed -> response.complete(false),
+              () -> subscribe(server.watchCache(), request, test, response));
+        });
     atEnd(passed, () -> attempt.cancel(false));
     CompletableFuture<?> unused =
-        attempt.whenComplete(
-            (met, failure) -> {
-              if (failure != null
-                  && !(failure instanceof KubectlException error && error.isFatal())) {
-                passed.completeExceptionally(failure);
-              } else if (failure == null && met) {
-                passed.complete(null);
-              } else {
-                atEnd(
-                    sleep(Times.SECOND),
-                    () -> {
-                      if (!passed.isDone()) {
-                        watch(request, test, passed);
-                      }
-                    });
-              }
-            });
+        attempt.whenComplete((met, failure) -> {
+          if (failure != null && !(failure instanceof KubectlException error && error.isFatal())) {
+            passed.completeExceptionally(failure);
+          } else if (failure == null && met) {
+            passed.complete(null);
+          } else {
+            atEnd(
+                sleep(Times.SECOND),
+                () -> {
+                  if (!passed.isDone()) {
+                    watch(request, test, passed);
+                  }
+                });
+          }
+        });
   }
 
   /**
@@ -336,14 +326,13 @@ final class ApiConnection {
                           subscriber(changed, response));
               atEnd(response, () -> infrastructure.queue().after(0, end));
             })
-        .exceptionally(
-            failure -> {
-              KubectlException error = KubectlException.of(failure);
-              if (!opened.isDone() || !error.isFatal()) {
-                throw error;
-              }
-              return null;
-            });
+        .exceptionally(failure -> {
+          KubectlException error = KubectlException.of(failure);
+          if (!opened.isDone() || !error.isFatal()) {
+            throw error;
+          }
+          return null;
+        });
   }
 
   private static WatchCache.Subscriber subscriber(

@@ -58,13 +58,12 @@ final class KubectlApply {
             run.send(manifest.type().typed(ApiRequest.get(kind, object.namespace(), object.name())))
                 .thenApply(manifest.type()::typed))
         .exceptionally(KubectlRun.rethrow(error -> error.after(reading)))
-        .thenCompose(
-            live ->
-                live.isEmpty()
-                    ? KubectlCreate.create(run, kind, object, true)
-                        .exceptionally(
-                            KubectlRun.rethrow(error -> error.when("creating", manifest.source())))
-                    : update(run, manifest, live));
+        .thenCompose(live ->
+            live.isEmpty()
+                ? KubectlCreate.create(run, kind, object, true)
+                    .exceptionally(
+                        KubectlRun.rethrow(error -> error.when("creating", manifest.source())))
+                : update(run, manifest, live));
   }
 
   private static String subject(ManifestFiles.KubeManifest manifest) {
@@ -104,14 +103,13 @@ final class KubectlApply {
     return run.send(KubectlCreate.validated(run, KubectlRun.patch(live, patch)))
         .thenAccept(changed -> run.report(changed, "configured"))
         .exceptionally(
-            KubectlRun.rethrow(
-                error ->
-                    error
-                        .when("patching", manifest.source())
-                        .after(
-                            "error when applying patch:\n%s\nto:\n%s\nfor: \"%s\": "
-                                .formatted(
-                                    GoJson.compact(patch), subject(manifest), manifest.source()))));
+            KubectlRun.rethrow(error ->
+                error
+                    .when("patching", manifest.source())
+                    .after(
+                        "error when applying patch:\n%s\nto:\n%s\nfor: \"%s\": "
+                            .formatted(
+                                GoJson.compact(patch), subject(manifest), manifest.source()))));
   }
 
   /** Returns the patch that turns one version of an object into another. */
@@ -141,36 +139,35 @@ final class KubectlApply {
     last.keys().stream()
         .filter(key -> wanted.get(key) == null)
         .forEach(key -> patch.put(key, Tree.Null.NULL));
-    wanted.forEach(
-        (key, value) -> {
-          SchemaField field = type == null ? null : type.field(key);
-          boolean ofUnions = field != null && field.element().matches("Volume|DeploymentStrategy");
-          if (value instanceof Tree inner && live.get(key) instanceof Tree current) {
-            Tree changes =
-                patch(
-                    field == null ? null : field.type(),
-                    last.get(key) instanceof Tree old ? old : Tree.EMPTY,
-                    inner,
-                    current,
-                    ofUnions);
-            if (!changes.isEmpty()) {
-              patch.put(key, changes);
-            }
-          } else if (value instanceof List<?> items
-              && live.get(key) instanceof List<?> current
-              && field != null
-              && field.mergeKey().isPresent()) {
-            patchList(
-                    field,
-                    last.get(key) instanceof List<?> old ? old : List.of(),
-                    items,
-                    current,
-                    ofUnions)
-                .forEach(patch::put);
-          } else if (!value.equals(live.get(key))) {
-            patch.put(key, value);
-          }
-        });
+    wanted.forEach((key, value) -> {
+      SchemaField field = type == null ? null : type.field(key);
+      boolean ofUnions = field != null && field.element().matches("Volume|DeploymentStrategy");
+      if (value instanceof Tree inner && live.get(key) instanceof Tree current) {
+        Tree changes =
+            patch(
+                field == null ? null : field.type(),
+                last.get(key) instanceof Tree old ? old : Tree.EMPTY,
+                inner,
+                current,
+                ofUnions);
+        if (!changes.isEmpty()) {
+          patch.put(key, changes);
+        }
+      } else if (value instanceof List<?> items
+          && live.get(key) instanceof List<?> current
+          && field != null
+          && field.mergeKey().isPresent()) {
+        patchList(
+                field,
+                last.get(key) instanceof List<?> old ? old : List.of(),
+                items,
+                current,
+                ofUnions)
+            .forEach(patch::put);
+      } else if (!value.equals(live.get(key))) {
+        patch.put(key, value);
+      }
+    });
     if (union
         && !wanted.isEmpty()
         && (!patch.isEmpty() || !wanted.keys().containsAll(live.keys()))) {

@@ -21,22 +21,21 @@ final class KubectlAttach {
     run.requireConsole("`attach`", "use `kubectl logs`");
     KubectlStreams.rejectInteractive(run, List.of());
     return KubectlStreams.pod(run, run.line().name(), false)
-        .thenCompose(
-            pod -> {
-              if (Pods.isFinished(pod)) {
-                throw new KubectlException(
-                    "cannot attach a container in a completed pod; current phase is "
-                        + Pods.phase(pod));
-              }
-              String container = KubectlStreams.container(run, pod, run.line().text("container"));
-              if (run.line().flag("stdin")
-                  && Pods.allContainers(pod).stream()
-                      .anyMatch(one -> one.text("name").equals(container) && !one.flag("stdin"))) {
-                throw new KubectlException(
-                    "container " + container + " has no standard input; use `kubectl exec -i`");
-              }
-              return attach(run, pod, container, run::write);
-            });
+        .thenCompose(pod -> {
+          if (Pods.isFinished(pod)) {
+            throw new KubectlException(
+                "cannot attach a container in a completed pod; current phase is "
+                    + Pods.phase(pod));
+          }
+          String container = KubectlStreams.container(run, pod, run.line().text("container"));
+          if (run.line().flag("stdin")
+              && Pods.allContainers(pod).stream()
+                  .anyMatch(one -> one.text("name").equals(container) && !one.flag("stdin"))) {
+            throw new KubectlException(
+                "container " + container + " has no standard input; use `kubectl exec -i`");
+          }
+          return attach(run, pod, container, run::write);
+        });
   }
 
   private static CompletableFuture<Void> attach(
@@ -79,12 +78,11 @@ final class KubectlAttach {
     }
     return ended
         .thenCompose(none -> run.send(ApiRequest.delete(ApiKind.POD, created)))
-        .thenRun(
-            () -> {
-              if (!run.line().flag("quiet")) {
-                run.print(KubectlDelete.message(ObjectType.of(ApiKind.POD), created, "deleted"));
-              }
-            });
+        .thenRun(() -> {
+          if (!run.line().flag("quiet")) {
+            run.print(KubectlDelete.message(ObjectType.of(ApiKind.POD), created, "deleted"));
+          }
+        });
   }
 
   private static Tree status(Tree pod) {
@@ -118,15 +116,14 @@ final class KubectlAttach {
     }
     return printed
         .thenCompose(none -> await(run, pod, Pods::isFinished))
-        .thenAccept(
-            finished -> {
-              Tree end = status(finished).tree("state.terminated");
-              if (end.count("exitCode") != 0) {
-                run.fail(
-                    KubectlException.fatal(
-                        "pod %s terminated (%s)".formatted(pod.key(), end.text("reason")),
-                        end.count("exitCode")));
-              }
-            });
+        .thenAccept(finished -> {
+          Tree end = status(finished).tree("state.terminated");
+          if (end.count("exitCode") != 0) {
+            run.fail(
+                KubectlException.fatal(
+                    "pod %s terminated (%s)".formatted(pod.key(), end.text("reason")),
+                    end.count("exitCode")));
+          }
+        });
   }
 }

@@ -27,20 +27,18 @@ final class KubectlAuth {
   static CompletableFuture<Void> canI(KubectlRun run) {
     Access access = access(run);
     return run.connection()
-        .<Boolean>call(
-            (process, server, response) ->
-                server.withRoles(
-                    failed -> response.completeExceptionally(new KubectlException(failed)),
-                    () ->
-                        response.complete(
-                            !run.connection().lacksRoles()
-                                && new Authorizer(server.cache().objects())
-                                    .allows(run.connection().identity(), access))))
-        .thenAccept(
-            allowed -> {
-              run.print(allowed ? "yes" : "no");
-              run.end(allowed ? 0 : 1);
-            });
+        .<Boolean>call((process, server, response) ->
+            server.withRoles(
+                failed -> response.completeExceptionally(new KubectlException(failed)),
+                () ->
+                    response.complete(
+                        !run.connection().lacksRoles()
+                            && new Authorizer(server.cache().objects())
+                                .allows(run.connection().identity(), access))))
+        .thenAccept(allowed -> {
+          run.print(allowed ? "yes" : "no");
+          run.end(allowed ? 0 : 1);
+        });
   }
 
   private static Access access(KubectlRun run) {

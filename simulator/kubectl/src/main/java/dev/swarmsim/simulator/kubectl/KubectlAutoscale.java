@@ -41,27 +41,26 @@ final class KubectlAutoscale {
             "metrics",
             metrics.isEmpty() ? null : metrics);
     return new ObjectSelection(run, line.arguments(), false)
-        .each(
-            object -> {
-              ResourceName resource = run.typeOf(object).resource();
-              if (!resource.subresources().contains("scale")) {
-                throw new KubectlException(
-                    "cannot autoscale a %s: could not find scale subresource for %s in discovery information"
-                        .formatted(resource.kind(), ObjectPrinter.resource(resource)));
-              }
-              Tree target =
-                  Tree.of(
-                      "apiVersion",
-                      resource.apiVersion(),
-                      "kind",
-                      resource.kind(),
-                      "name",
-                      object.name());
-              Tree scaler =
-                  KubectlCreate.named(run, ApiKind.AUTOSCALER, line.text("name", object.name()));
-              return KubectlCreate.generated(
-                  run, scaler.put("spec", spec.put("scaleTargetRef", target)), "autoscaled");
-            });
+        .each(object -> {
+          ResourceName resource = run.typeOf(object).resource();
+          if (!resource.subresources().contains("scale")) {
+            throw new KubectlException(
+                "cannot autoscale a %s: could not find scale subresource for %s in discovery information"
+                    .formatted(resource.kind(), ObjectPrinter.resource(resource)));
+          }
+          Tree target =
+              Tree.of(
+                  "apiVersion",
+                  resource.apiVersion(),
+                  "kind",
+                  resource.kind(),
+                  "name",
+                  object.name());
+          Tree scaler =
+              KubectlCreate.named(run, ApiKind.AUTOSCALER, line.text("name", object.name()));
+          return KubectlCreate.generated(
+              run, scaler.put("spec", spec.put("scaleTargetRef", target)), "autoscaled");
+        });
   }
 
   /** Reads a percentage or a quantity. A plain number counts millicores or mebibytes. */

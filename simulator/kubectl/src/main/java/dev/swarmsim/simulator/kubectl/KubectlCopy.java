@@ -41,13 +41,12 @@ final class KubectlCopy {
     }
     String namespace = remote.group(1) == null ? run.namespace() : remote.group(1);
     return run.send(ApiRequest.get(ApiKind.POD, namespace, remote.group(2)))
-        .thenCompose(
-            pod -> {
-              String container = KubectlStreams.container(run, pod, run.line().text("container"));
-              return uploads
-                  ? upload(pod, container, local, remote.group(3))
-                  : download(pod, container, remote.group(3), local);
-            });
+        .thenCompose(pod -> {
+          String container = KubectlStreams.container(run, pod, run.line().text("container"));
+          return uploads
+              ? upload(pod, container, local, remote.group(3))
+              : download(pod, container, remote.group(3), local);
+        });
   }
 
   private CompletableFuture<Void> upload(Tree pod, String container, String local, String remote) {
@@ -60,31 +59,29 @@ final class KubectlCopy {
     }
     String name = local.replaceFirst("/+$", "").replaceFirst(".*/", "");
     return shell(pod, container, "if [ -d \"$1\" ]; then echo directory; fi", remote, "")
-        .thenCompose(
-            directory -> {
-              // A simulated container knows the directories of its image only once they have a
-              // file.
-              boolean into =
-                  !directory.isEmpty() || remote.matches(".*/|\\.|/(etc|home|root|tmp|usr|var)");
-              String target = into ? remote + "/" + name : remote;
-              return run.each(
-                  files,
-                  file -> {
-                    String parent = (target + file).replaceFirst("[^/]*$", "");
-                    CompletableFuture<?> ready =
-                        file.isEmpty()
-                            ? KubectlRun.done()
-                            : shell(pod, container, "mkdir -p \"$1\"", parent, "");
-                    return ready.thenCompose(
-                        none ->
-                            shell(
-                                pod,
-                                container,
-                                "cat > \"$1\"",
-                                target + file,
-                                console.read(local + file).orElse("")));
-                  });
-            });
+        .thenCompose(directory -> {
+          // A simulated container knows the directories of its image only once they have a
+          // file.
+          boolean into =
+              !directory.isEmpty() || remote.matches(".*/|\\.|/(etc|home|root|tmp|usr|var)");
+          String target = into ? remote + "/" + name : remote;
+          return run.each(
+              files,
+              file -> {
+                String parent = (target + file).replaceFirst("[^/]*$", "");
+                CompletableFuture<?> ready =
+                    file.isEmpty()
+                        ? KubectlRun.done()
+                        : shell(pod, container, "mkdir -p \"$1\"", parent, "");
+                return ready.thenCompose(none ->
+                    shell(
+                        pod,
+                        container,
+                        "cat > \"$1\"",
+                        target + file,
+                        console.read(local + file).orElse("")));
+              });
+        });
   }
 
   private CompletableFuture<Void> download(
@@ -93,14 +90,13 @@ final class KubectlCopy {
         "if [ -d \"$1\" ]; then echo \"$1 is a directory; this kubectl copies only single files"
             + " from a container\" >&2; exit 1; fi; cat \"$1\"";
     return shell(pod, container, script, remote, "")
-        .thenAccept(
-            content -> {
-              try {
-                console.write(local, content);
-              } catch (UncheckedIOException failed) {
-                throw new KubectlException("open " + local + ": " + failed.getCause().getMessage());
-              }
-            });
+        .thenAccept(content -> {
+          try {
+            console.write(local, content);
+          } catch (UncheckedIOException failed) {
+            throw new KubectlException("open " + local + ": " + failed.getCause().getMessage());
+          }
+        });
   }
 
   /** Runs a script with a path as its argument, and returns its standard output. */

@@ -232,10 +232,9 @@ final class KubectlCreate {
   static CompletableFuture<Void> secret(KubectlRun run) {
     Tree data =
         data(run, "Secret")
-            .mapValues(
-                (key, value) ->
-                    Base64.getEncoder()
-                        .encodeToString(value.toString().getBytes(StandardCharsets.UTF_8)));
+            .mapValues((key, value) ->
+                Base64.getEncoder()
+                    .encodeToString(value.toString().getBytes(StandardCharsets.UTF_8)));
     return create(
         run,
         named(run, ApiKind.SECRET, run.line().name())
@@ -255,16 +254,14 @@ final class KubectlCreate {
                   : path.substring(path.lastIndexOf('/') + 1),
               run.files()
                   .read(path)
-                  .orElseThrow(
-                      () ->
-                          new KubectlException(
-                              "error reading " + path + ": no such file or directory"))));
+                  .orElseThrow(() ->
+                      new KubectlException(
+                          "error reading " + path + ": no such file or directory"))));
     }
     run.line()
         .all("from-literal")
-        .forEach(
-            text ->
-                entries.add(pair(text, "invalid literal source " + text + ", expected key=value")));
+        .forEach(text ->
+            entries.add(pair(text, "invalid literal source " + text + ", expected key=value")));
     Tree data = Tree.EMPTY;
     for (Map.Entry<String, String> entry : entries) {
       if (data.get(entry.getKey()) != null) {
@@ -285,19 +282,18 @@ final class KubectlCreate {
     }
     List<Tree> ports =
         line.items("tcp").stream()
-            .map(
-                pair ->
-                    Tree.of(
-                        "name",
-                        pair.replace(':', '-'),
-                        "protocol",
-                        "TCP",
-                        "port",
-                        numberOrText(pair.split(":", 2)[0]),
-                        "targetPort",
-                        numberOrText(pair.substring(pair.indexOf(':') + 1)),
-                        "nodePort",
-                        line.number("node-port").orElse(null)))
+            .map(pair ->
+                Tree.of(
+                    "name",
+                    pair.replace(':', '-'),
+                    "protocol",
+                    "TCP",
+                    "port",
+                    numberOrText(pair.split(":", 2)[0]),
+                    "targetPort",
+                    numberOrText(pair.substring(pair.indexOf(':') + 1)),
+                    "nodePort",
+                    line.number("node-port").orElse(null)))
             .toList();
     return create(
         run,

@@ -27,30 +27,27 @@ final class KubectlDelete {
                                 part.type()
                                     .typed(
                                         part.type().kind().named(part.namespace(), part.name())))))
-                    .thenCompose(
-                        objects ->
-                            run.each(
-                                objects, object -> delete(run, part, object, options, deleted))))
-        .thenCompose(
-            none -> {
-              if (deleted.isEmpty()
-                  && !run.hasFailed()
-                  && selection.parts().stream().allMatch(part -> part.name().isEmpty())) {
-                run.print("No resources found");
-              }
-              return run.each(
-                  waits && !run.hasFailed() ? deleted : List.<Tree>of(),
-                  object ->
-                      run.connection()
-                          .within(
-                              timeoutNanos,
-                              gone(run, object),
-                              new KubectlException(
-                                  "timed out waiting for the condition on "
-                                      + run.typeOf(object).resource().plural()
-                                      + "/"
-                                      + object.name())));
-            });
+                    .thenCompose(objects ->
+                        run.each(objects, object -> delete(run, part, object, options, deleted))))
+        .thenCompose(none -> {
+          if (deleted.isEmpty()
+              && !run.hasFailed()
+              && selection.parts().stream().allMatch(part -> part.name().isEmpty())) {
+            run.print("No resources found");
+          }
+          return run.each(
+              waits && !run.hasFailed() ? deleted : List.<Tree>of(),
+              object ->
+                  run.connection()
+                      .within(
+                          timeoutNanos,
+                          gone(run, object),
+                          new KubectlException(
+                              "timed out waiting for the condition on "
+                                  + run.typeOf(object).resource().plural()
+                                  + "/"
+                                  + object.name())));
+        });
   }
 
   /** Completes when an object no longer exists, or another has its name. */
@@ -111,18 +108,14 @@ final class KubectlDelete {
             ? KubectlRun.orEmpty(sent)
             : sent)
         .exceptionally(KubectlRun.rethrow(error -> error.when("deleting", part.source())))
-        .thenAccept(
-            response -> {
-              if (!response.isEmpty()) {
-                deleted.add(
-                    object.with("metadata.uid", response.text("details.uid", response.uid())));
-                run.print(
-                    message(
-                        part.type(),
-                        object,
-                        run.line().flag("force") ? "force deleted" : "deleted"));
-              }
-            });
+        .thenAccept(response -> {
+          if (!response.isEmpty()) {
+            deleted.add(object.with("metadata.uid", response.text("details.uid", response.uid())));
+            run.print(
+                message(
+                    part.type(), object, run.line().flag("force") ? "force deleted" : "deleted"));
+          }
+        });
   }
 
   static String message(ObjectType type, Tree object, String operation) {

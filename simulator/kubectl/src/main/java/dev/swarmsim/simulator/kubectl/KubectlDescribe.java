@@ -28,26 +28,23 @@ final class KubectlDescribe {
                 selection
                     .fetch(part)
                     .thenCompose(objects -> describe(run, part, objects, texts::add))
-                    .exceptionallyCompose(
-                        failure ->
-                            withPrefix(run, part, KubectlException.of(failure))
-                                .thenCompose(
-                                    objects ->
-                                        describe(
-                                            run,
-                                            part,
-                                            objects,
-                                            text -> {
-                                              run.print(text);
-                                              matched.add(text);
-                                            }))))
-        .thenRun(
-            () -> {
-              run.write(1, String.join("\n\n", texts));
-              if (texts.isEmpty() && matched.isEmpty()) {
-                selection.reportNone();
-              }
-            });
+                    .exceptionallyCompose(failure ->
+                        withPrefix(run, part, KubectlException.of(failure))
+                            .thenCompose(objects ->
+                                describe(
+                                    run,
+                                    part,
+                                    objects,
+                                    text -> {
+                                      run.print(text);
+                                      matched.add(text);
+                                    }))))
+        .thenRun(() -> {
+          run.write(1, String.join("\n\n", texts));
+          if (texts.isEmpty() && matched.isEmpty()) {
+            selection.reportNone();
+          }
+        });
   }
 
   private static CompletableFuture<List<Tree>> withPrefix(
@@ -56,15 +53,14 @@ final class KubectlDescribe {
       throw error;
     }
     return run.list(part.type(), part.namespace(), "", "")
-        .thenApply(
-            all -> {
-              List<Tree> found =
-                  all.stream().filter(object -> object.name().startsWith(part.name())).toList();
-              if (found.isEmpty()) {
-                throw error;
-              }
-              return found;
-            });
+        .thenApply(all -> {
+          List<Tree> found =
+              all.stream().filter(object -> object.name().startsWith(part.name())).toList();
+          if (found.isEmpty()) {
+            throw error;
+          }
+          return found;
+        });
   }
 
   private static CompletableFuture<Void> describe(
@@ -81,11 +77,8 @@ final class KubectlDescribe {
               .thenCompose(none -> run.list(kind, part.namespace(), "", ""))
               .thenAccept(list -> related.put(kind, list));
     }
-    return fetched.thenRun(
-        () ->
-            objects.forEach(
-                object ->
-                    texts.accept(
-                        describer.describe(object, related, run.connection().dateNanos()))));
+    return fetched.thenRun(() ->
+        objects.forEach(object ->
+            texts.accept(describer.describe(object, related, run.connection().dateNanos()))));
   }
 }

@@ -40,26 +40,21 @@ final class KubectlDiscovery {
     }
     String name = path.replaceFirst("/(\\w+).*", "$1");
     return run.connection()
-        .<Boolean>call(
-            (process, server, response) -> {
-              server.checkStore(works -> response.complete(works && process.hasRoles()));
-              ApiConnection.atEnd(
-                  run.connection().sleep(HEALTH_TIMEOUT_NANOS), () -> response.complete(false));
-            })
-        .thenAccept(
-            healthy -> {
-              if (!healthy) {
-                throw KubectlException.fatal(
-                    "Error from server (InternalError): an error on the server (\"[+]ping ok\\n[-]etcd failed: reason withheld\\n%s check failed\") has prevented the request from succeeding"
-                        .formatted(name),
-                    1);
-              }
-              run.write(
-                  1,
-                  path.contains("?")
-                      ? "[+]ping ok\n[+]etcd ok\n" + name + " check passed\n"
-                      : "ok");
-            });
+        .<Boolean>call((process, server, response) -> {
+          server.checkStore(works -> response.complete(works && process.hasRoles()));
+          ApiConnection.atEnd(
+              run.connection().sleep(HEALTH_TIMEOUT_NANOS), () -> response.complete(false));
+        })
+        .thenAccept(healthy -> {
+          if (!healthy) {
+            throw KubectlException.fatal(
+                "Error from server (InternalError): an error on the server (\"[+]ping ok\\n[-]etcd failed: reason withheld\\n%s check failed\") has prevented the request from succeeding"
+                    .formatted(name),
+                1);
+          }
+          run.write(
+              1, path.contains("?") ? "[+]ping ok\n[+]etcd ok\n" + name + " check passed\n" : "ok");
+        });
   }
 
   static CompletableFuture<Void> version(KubectlRun run) {
@@ -73,18 +68,17 @@ final class KubectlDiscovery {
       run.print("Client Version: " + version);
     }
     return (clientOnly ? KubectlRun.done() : connect(run))
-        .thenRun(
-            () -> {
-              if (line.has("output")) {
-                run.write(
-                    1,
-                    ObjectPrinter.print(
-                        line,
-                        Tree.of("clientVersion", info, "serverVersion", clientOnly ? null : info)));
-              } else if (!clientOnly) {
-                run.print("Server Version: " + version);
-              }
-            });
+        .thenRun(() -> {
+          if (line.has("output")) {
+            run.write(
+                1,
+                ObjectPrinter.print(
+                    line,
+                    Tree.of("clientVersion", info, "serverVersion", clientOnly ? null : info)));
+          } else if (!clientOnly) {
+            run.print("Server Version: " + version);
+          }
+        });
   }
 
   static CompletableFuture<Void> clusterInfo(KubectlRun run) {
@@ -92,25 +86,24 @@ final class KubectlDiscovery {
     String url = run.connection().url(run.config(), run.line());
     String namespace = run.line().text("namespace", "kube-system");
     return run.list(ApiKind.SERVICE, namespace, "kubernetes.io/cluster-service=true", "")
-        .thenAccept(
-            services -> {
-              run.print("Kubernetes control plane is running at " + url);
-              for (Tree service : services) {
-                String port =
-                    service.trees("spec.ports").stream()
-                        .map(one -> one.text("name"))
-                        .findFirst()
-                        .orElse("");
-                String label = service.labels().value("kubernetes.io/name");
-                run.print(
-                    "%s is running at %s/api/v1/namespaces/%s/services/%s/proxy"
-                        .formatted(
-                            label.isEmpty() ? service.name() : label,
-                            url,
-                            namespace,
-                            service.name() + (port.isEmpty() ? "" : ":" + port)));
-              }
-            });
+        .thenAccept(services -> {
+          run.print("Kubernetes control plane is running at " + url);
+          for (Tree service : services) {
+            String port =
+                service.trees("spec.ports").stream()
+                    .map(one -> one.text("name"))
+                    .findFirst()
+                    .orElse("");
+            String label = service.labels().value("kubernetes.io/name");
+            run.print(
+                "%s is running at %s/api/v1/namespaces/%s/services/%s/proxy"
+                    .formatted(
+                        label.isEmpty() ? service.name() : label,
+                        url,
+                        namespace,
+                        service.name() + (port.isEmpty() ? "" : ":" + port)));
+          }
+        });
   }
 
   /** Returns the kinds that the other commands accept, by group and name. */

@@ -72,38 +72,34 @@ final class KubectlDrain {
     run.line().nanos("timeout");
     var pending = new ArrayList<String>();
     return nodes(run)
-        .thenCompose(
-            nodes ->
-                cordon(run, nodes, true)
-                    .thenCompose(
-                        none ->
-                            run.each(
-                                run.hasFailed() ? List.<Tree>of() : nodes,
-                                node -> new KubectlDrain(run, node).start(pending))))
-        .thenRun(
-            () -> {
-              if (!pending.isEmpty()) {
-                run.printError(
-                    "There are pending nodes to be drained:\n " + String.join("\n ", pending));
-              }
-            });
+        .thenCompose(nodes ->
+            cordon(run, nodes, true)
+                .thenCompose(none ->
+                    run.each(
+                        run.hasFailed() ? List.<Tree>of() : nodes,
+                        node -> new KubectlDrain(run, node).start(pending))))
+        .thenRun(() -> {
+          if (!pending.isEmpty()) {
+            run.printError(
+                "There are pending nodes to be drained:\n " + String.join("\n ", pending));
+          }
+        });
   }
 
   private CompletableFuture<Void> start(List<String> pending) {
     return run.list(ApiKind.POD, "", "", "spec.nodeName=" + node.name())
         .thenCompose(this::empty)
-        .thenAccept(
-            problems -> {
-              if (problems.isEmpty()) {
-                run.report(node, "drained");
-              } else {
-                pending.add(node.name());
-                run.printError(
-                    "error: unable to drain node \"%s\" due to error: %s, continuing command..."
-                        .formatted(node.name(), joined(problems)));
-                problems.forEach(problem -> run.fail(KubectlException.fatal(problem, 1)));
-              }
-            });
+        .thenAccept(problems -> {
+          if (problems.isEmpty()) {
+            run.report(node, "drained");
+          } else {
+            pending.add(node.name());
+            run.printError(
+                "error: unable to drain node \"%s\" due to error: %s, continuing command..."
+                    .formatted(node.name(), joined(problems)));
+            problems.forEach(problem -> run.fail(KubectlException.fatal(problem, 1)));
+          }
+        });
   }
 
   private static String joined(List<String> problems) {
@@ -116,19 +112,17 @@ final class KubectlDrain {
     var warnings = new LinkedHashMap<String, List<String>>();
     List<Tree> evicted =
         pods.stream()
-            .filter(
-                pod ->
-                    isEvicted(
-                        pod,
-                        error ->
-                            errors
-                                .computeIfAbsent(
-                                    "cannot delete " + error, unused -> new ArrayList<>())
-                                .add(pod.key()),
-                        warning ->
-                            warnings
-                                .computeIfAbsent(warning, unused -> new ArrayList<>())
-                                .add(pod.key())))
+            .filter(pod ->
+                isEvicted(
+                    pod,
+                    error ->
+                        errors
+                            .computeIfAbsent("cannot delete " + error, unused -> new ArrayList<>())
+                            .add(pod.key()),
+                    warning ->
+                        warnings
+                            .computeIfAbsent(warning, unused -> new ArrayList<>())
+                            .add(pod.key())))
             .toList();
     if (!errors.isEmpty()) {
       return CompletableFuture.completedFuture(lines(errors));
@@ -144,25 +138,22 @@ final class KubectlDrain {
     }
     return CompletableFuture.allOf(
             evicted.stream()
-                .map(
-                    pod ->
-                        await(pod)
-                            .exceptionally(
-                                failure -> {
-                                  problems.add(KubectlException.of(failure).getMessage());
-                                  left.add("pod/" + pod.name());
-                                  return null;
-                                }))
+                .map(pod ->
+                    await(pod)
+                        .exceptionally(failure -> {
+                          problems.add(KubectlException.of(failure).getMessage());
+                          left.add("pod/" + pod.name());
+                          return null;
+                        }))
                 .toArray(CompletableFuture[]::new))
-        .thenApply(
-            none -> {
-              if (!problems.isEmpty()) {
-                run.printError(
-                    "There are pending pods in node \"%s\" when an error occurred: %s\n%s"
-                        .formatted(node.name(), joined(problems), String.join("\n", left)));
-              }
-              return problems;
-            });
+        .thenApply(none -> {
+          if (!problems.isEmpty()) {
+            run.printError(
+                "There are pending pods in node \"%s\" when an error occurred: %s\n%s"
+                    .formatted(node.name(), joined(problems), String.join("\n", left)));
+          }
+          return problems;
+        });
   }
 
   private static List<String> lines(Map<String, List<String>> podsByText) {
@@ -208,17 +199,16 @@ final class KubectlDrain {
     long deadlineNanos = run.connection().dateNanos() + timeoutNanos;
     return run.connection()
         .within(timeoutNanos, evictions.get(pod.key()), timeout.apply(evicting(pod)))
-        .thenCompose(
-            none ->
-                run.connection()
-                    .within(
-                        timeoutNanos == 0
-                            ? 0
-                            : Math.max(1, deadlineNanos - run.connection().dateNanos()),
-                        KubectlDelete.gone(run, pod),
-                        timeout.apply(
-                            "waiting for pod \"%s\" in namespace \"%s\" to terminate"
-                                .formatted(pod.name(), pod.namespace()))))
+        .thenCompose(none ->
+            run.connection()
+                .within(
+                    timeoutNanos == 0
+                        ? 0
+                        : Math.max(1, deadlineNanos - run.connection().dateNanos()),
+                    KubectlDelete.gone(run, pod),
+                    timeout.apply(
+                        "waiting for pod \"%s\" in namespace \"%s\" to terminate"
+                            .formatted(pod.name(), pod.namespace()))))
         .thenRun(() -> run.report(pod, line.flag("disable-eviction") ? "deleted" : "evicted"));
   }
 
@@ -263,26 +253,25 @@ final class KubectlDrain {
     }
     CompletableFuture<?> unused =
         KubectlRun.orEmpty(run.send(request))
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null) {
-                    accepted.complete(null);
-                  } else if (failure.getCause() instanceof KubectlException error
-                      && error.code() == 429) {
-                    run.printError(
-                        "error when "
-                            + evicting(pod)
-                            + " (will retry after 5s): "
-                            + error.getMessage());
-                    ApiConnection.atEnd(
-                        run.connection().sleep(RETRY_NANOS), () -> evict(pod, accepted));
-                  } else {
-                    accepted.completeExceptionally(
-                        failure.getCause() instanceof KubectlException error
-                            ? new KubectlException(
-                                "error when " + evicting(pod) + ": " + error.getMessage())
-                            : failure);
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (failure == null) {
+                accepted.complete(null);
+              } else if (failure.getCause() instanceof KubectlException error
+                  && error.code() == 429) {
+                run.printError(
+                    "error when "
+                        + evicting(pod)
+                        + " (will retry after 5s): "
+                        + error.getMessage());
+                ApiConnection.atEnd(
+                    run.connection().sleep(RETRY_NANOS), () -> evict(pod, accepted));
+              } else {
+                accepted.completeExceptionally(
+                    failure.getCause() instanceof KubectlException error
+                        ? new KubectlException(
+                            "error when " + evicting(pod) + ": " + error.getMessage())
+                        : failure);
+              }
+            });
   }
 }

@@ -32,14 +32,13 @@ final class KubectlEdit {
   CompletableFuture<Void> start() {
     return new ObjectSelection(run, run.line().arguments(), true)
         .fetch()
-        .thenCompose(
-            objects -> {
-              if (objects.isEmpty() && !run.hasFailed()) {
-                throw new KubectlException("edit cancelled, no objects found");
-              }
-              return run.each(
-                  objects, object -> edit(object, GoYaml.of(ObjectPrinter.visible(object)), ""));
-            });
+        .thenCompose(objects -> {
+          if (objects.isEmpty() && !run.hasFailed()) {
+            throw new KubectlException("edit cancelled, no objects found");
+          }
+          return run.each(
+              objects, object -> edit(object, GoYaml.of(ObjectPrinter.visible(object)), ""));
+        });
   }
 
   private static String fileName(Tree object) {
@@ -51,31 +50,28 @@ final class KubectlEdit {
     String comment = error.lines().map(row -> "# " + row + "\n").collect(Collectors.joining());
     return console
         .edit(fileName(object), HEADER + comment + text)
-        .exceptionally(
-            failure -> {
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
-              if (cause instanceof UncheckedIOException) {
-                throw new KubectlException(
-                    "there is no editor here; use `kubectl patch` or `kubectl apply`");
-              }
-              throw new CompletionException(cause);
-            })
-        .thenCompose(
-            saved -> {
-              String edited = saved.orElse(text).replaceAll("(?m)^#.*\n?", "");
-              if (edited.equals(text) && !error.isEmpty()) {
-                run.write(2, error);
-                String copy = "/tmp/" + fileName(object);
-                console.write(copy, text);
-                run.printError("A copy of your changes has been stored to \"" + copy + "\"");
-                throw new KubectlException("Edit cancelled, no valid changes were saved.");
-              } else if (edited.isBlank()) {
-                run.printError("Edit cancelled, saved file was empty.");
-                return KubectlRun.done();
-              }
-              return save(object, edited);
-            });
+        .exceptionally(failure -> {
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          if (cause instanceof UncheckedIOException) {
+            throw new KubectlException(
+                "there is no editor here; use `kubectl patch` or `kubectl apply`");
+          }
+          throw new CompletionException(cause);
+        })
+        .thenCompose(saved -> {
+          String edited = saved.orElse(text).replaceAll("(?m)^#.*\n?", "");
+          if (edited.equals(text) && !error.isEmpty()) {
+            run.write(2, error);
+            String copy = "/tmp/" + fileName(object);
+            console.write(copy, text);
+            run.printError("A copy of your changes has been stored to \"" + copy + "\"");
+            throw new KubectlException("Edit cancelled, no valid changes were saved.");
+          } else if (edited.isBlank()) {
+            run.printError("Edit cancelled, saved file was empty.");
+            return KubectlRun.done();
+          }
+          return save(object, edited);
+        });
   }
 
   private CompletableFuture<Void> save(Tree object, String text) {
@@ -105,13 +101,12 @@ final class KubectlEdit {
     }
     return run.send(KubectlCreate.validated(run, KubectlRun.patch(object, patch)))
         .thenAccept(changed -> run.report(changed, "edited"))
-        .exceptionallyCompose(
-            failure -> {
-              KubectlException error = KubectlException.of(failure);
-              if (error.code() != 400 && error.code() != 422) {
-                throw error;
-              }
-              return edit(object, text, error.alone());
-            });
+        .exceptionallyCompose(failure -> {
+          KubectlException error = KubectlException.of(failure);
+          if (error.code() != 400 && error.code() != 422) {
+            throw error;
+          }
+          return edit(object, text, error.alone());
+        });
   }
 }

@@ -31,11 +31,10 @@ final class KubectlEdits {
       pairs.stream()
           .filter(isPair.negate())
           .findFirst()
-          .ifPresent(
-              word -> {
-                throw new KubectlException(
-                    "all resources must be specified before %s changes: %s".formatted(what, word));
-              });
+          .ifPresent(word -> {
+            throw new KubectlException(
+                "all resources must be specified before %s changes: %s".formatted(what, word));
+          });
       List<String> objects = line.arguments().subList(0, line.arguments().size() - pairs.size());
       if (objects.isEmpty() && !line.has("filename")) {
         throw new KubectlException(
@@ -58,14 +57,12 @@ final class KubectlEdits {
     }
     return new ObjectSelection(run, line.arguments(), false)
         .fetch()
-        .thenCompose(
-            objects -> {
-              if (objects.isEmpty()) {
-                throw new KubectlException(
-                    ("no objects passed to scale " + run.takeErrors()).strip());
-              }
-              return run.each(objects, object -> scale(run, object, replicas, expected));
-            });
+        .thenCompose(objects -> {
+          if (objects.isEmpty()) {
+            throw new KubectlException(("no objects passed to scale " + run.takeErrors()).strip());
+          }
+          return run.each(objects, object -> scale(run, object, replicas, expected));
+        });
   }
 
   /** Like kubectl, it reads the object again after a conflict, and checks the count again. */
@@ -88,71 +85,63 @@ final class KubectlEdits {
                 expected.isPresent() ? object.text("metadata.resourceVersion") : null);
     return run.send(KubectlRun.patch(object, "merge", patch).at("scale"))
         .thenRun(() -> run.report(object, "scaled"))
-        .exceptionallyCompose(
-            failure ->
-                expected.isPresent() && KubectlException.of(failure).code() == 409
-                    ? run.send(
-                            type.typed(
-                                ApiRequest.get(type.kind(), object.namespace(), object.name())))
-                        .thenCompose(current -> scale(run, current, replicas, expected))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            expected.isPresent() && KubectlException.of(failure).code() == 409
+                ? run.send(
+                        type.typed(ApiRequest.get(type.kind(), object.namespace(), object.name())))
+                    .thenCompose(current -> scale(run, current, replicas, expected))
+                : CompletableFuture.failedFuture(failure));
   }
 
   static CompletableFuture<Void> setImage(KubectlRun run) {
     Changes changes = Changes.of(run.line(), "image");
     return new ObjectSelection(run, changes.objects(), false)
-        .each(
-            object -> {
-              String spec =
-                  switch (KubectlRun.kindOf(object)) {
-                    case POD -> "spec";
-                    case CRON_JOB -> "spec.jobTemplate.spec.template.spec";
-                    case DEPLOYMENT, REPLICA_SET, DAEMON_SET, STATEFUL_SET, JOB ->
-                        "spec.template.spec";
-                    default ->
-                        throw new KubectlException(
-                            ObjectPrinter.name(object)
-                                + " is not a pod and does not have a pod template");
-                  };
-              Tree patch = Tree.EMPTY;
-              for (String change : changes.pairs()) {
-                String[] pair = change.split("=", 2);
-                boolean found = false;
-                for (String list : List.of(spec + ".containers", spec + ".initContainers")) {
-                  for (Tree container : object.trees(list)) {
-                    if (pair.length == 2
-                        && (pair[0].equals("*") || pair[0].equals(container.text("name")))) {
-                      found = true;
-                      patch =
-                          container.text("image").equals(pair[1])
-                              ? patch
-                              : patch
-                                  .plus(
-                                      list,
-                                      Tree.of("name", container.text("name"), "image", pair[1]))
-                                  .with(
-                                      list.replaceFirst("\\w+$", "\\$setElementOrder/$0"),
-                                      object.trees(list).stream()
-                                          .map(one -> Tree.of("name", one.text("name")))
-                                          .toList());
-                    }
-                  }
-                }
-                if (!found) {
-                  run.fail(
-                      new KubectlException("unable to find container named \"" + pair[0] + "\""));
+        .each(object -> {
+          String spec =
+              switch (KubectlRun.kindOf(object)) {
+                case POD -> "spec";
+                case CRON_JOB -> "spec.jobTemplate.spec.template.spec";
+                case DEPLOYMENT, REPLICA_SET, DAEMON_SET, STATEFUL_SET, JOB -> "spec.template.spec";
+                default ->
+                    throw new KubectlException(
+                        ObjectPrinter.name(object)
+                            + " is not a pod and does not have a pod template");
+              };
+          Tree patch = Tree.EMPTY;
+          for (String change : changes.pairs()) {
+            String[] pair = change.split("=", 2);
+            boolean found = false;
+            for (String list : List.of(spec + ".containers", spec + ".initContainers")) {
+              for (Tree container : object.trees(list)) {
+                if (pair.length == 2
+                    && (pair[0].equals("*") || pair[0].equals(container.text("name")))) {
+                  found = true;
+                  patch =
+                      container.text("image").equals(pair[1])
+                          ? patch
+                          : patch
+                              .plus(list, Tree.of("name", container.text("name"), "image", pair[1]))
+                              .with(
+                                  list.replaceFirst("\\w+$", "\\$setElementOrder/$0"),
+                                  object.trees(list).stream()
+                                      .map(one -> Tree.of("name", one.text("name")))
+                                      .toList());
                 }
               }
-              return patch.isEmpty()
-                  ? KubectlRun.done()
-                  : run.change(object, patch, "image updated")
-                      .exceptionally(
-                          KubectlRun.rethrow(
-                              error ->
-                                  new KubectlException(
-                                      "failed to patch image update to pod template: "
-                                          + error.getMessage())));
-            });
+            }
+            if (!found) {
+              run.fail(new KubectlException("unable to find container named \"" + pair[0] + "\""));
+            }
+          }
+          return patch.isEmpty()
+              ? KubectlRun.done()
+              : run.change(object, patch, "image updated")
+                  .exceptionally(
+                      KubectlRun.rethrow(error ->
+                          new KubectlException(
+                              "failed to patch image update to pod template: "
+                                  + error.getMessage())));
+        });
   }
 
   /** Changes the {@code labels} or the {@code annotations}. */
@@ -170,39 +159,38 @@ final class KubectlEdits {
       }
     }
     return new ObjectSelection(run, changes.objects(), false)
-        .each(
-            object -> {
-              Tree before = object.tree("metadata." + map);
-              Tree patch = Tree.EMPTY;
-              Tree after = before;
-              for (String change : changes.pairs()) {
-                String[] pair = change.split("=", 2);
-                String key = pair.length == 2 ? pair[0] : change.substring(0, change.length() - 1);
-                if (pair.length == 1 && labels && before.get(key) == null) {
-                  run.print("label \"" + key + "\" not found.");
-                } else if (pair.length == 2
-                    && before.get(key) instanceof String old
-                    && !old.equals(pair[1])
-                    && !run.line().flag("overwrite")
-                    && !key.equals("kubernetes.io/change-cause")) {
-                  throw new KubectlException(
-                      (labels
-                              ? "'%s' already has a value (%s), and --overwrite is false"
-                              : "--overwrite is false but found the following declared"
-                                  + " annotation(s): '%s' already has a value (%s)")
-                          .formatted(key, old));
-                }
-                patch = patch.put(key, pair.length == 2 ? pair[1] : Tree.Null.NULL);
-                after = after.put(key, pair.length == 2 ? pair[1] : null);
-              }
-              String operation =
-                  !labels
-                      ? "annotated"
-                      : after.equals(before)
-                          ? "not labeled"
-                          : after.size() < before.size() ? "unlabeled" : "labeled";
-              return run.change(object, Tree.EMPTY.with("metadata." + map, patch), operation);
-            });
+        .each(object -> {
+          Tree before = object.tree("metadata." + map);
+          Tree patch = Tree.EMPTY;
+          Tree after = before;
+          for (String change : changes.pairs()) {
+            String[] pair = change.split("=", 2);
+            String key = pair.length == 2 ? pair[0] : change.substring(0, change.length() - 1);
+            if (pair.length == 1 && labels && before.get(key) == null) {
+              run.print("label \"" + key + "\" not found.");
+            } else if (pair.length == 2
+                && before.get(key) instanceof String old
+                && !old.equals(pair[1])
+                && !run.line().flag("overwrite")
+                && !key.equals("kubernetes.io/change-cause")) {
+              throw new KubectlException(
+                  (labels
+                          ? "'%s' already has a value (%s), and --overwrite is false"
+                          : "--overwrite is false but found the following declared"
+                              + " annotation(s): '%s' already has a value (%s)")
+                      .formatted(key, old));
+            }
+            patch = patch.put(key, pair.length == 2 ? pair[1] : Tree.Null.NULL);
+            after = after.put(key, pair.length == 2 ? pair[1] : null);
+          }
+          String operation =
+              !labels
+                  ? "annotated"
+                  : after.equals(before)
+                      ? "not labeled"
+                      : after.size() < before.size() ? "unlabeled" : "labeled";
+          return run.change(object, Tree.EMPTY.with("metadata." + map, patch), operation);
+        });
   }
 
   static CompletableFuture<Void> patch(KubectlRun run) {
@@ -228,15 +216,13 @@ final class KubectlEdits {
               .formatted(TreeJson.of(line.text("patch")), malformed.getMessage()));
     }
     return new ObjectSelection(run, line.arguments(), false)
-        .each(
-            object ->
-                run.send(KubectlRun.patch(object, type, patch).at(subresource))
-                    .thenAccept(
-                        changed ->
-                            run.report(
-                                changed,
-                                changed.revision() == object.revision()
-                                    ? "patched (no change)"
-                                    : "patched")));
+        .each(object ->
+            run.send(KubectlRun.patch(object, type, patch).at(subresource))
+                .thenAccept(changed ->
+                    run.report(
+                        changed,
+                        changed.revision() == object.revision()
+                            ? "patched (no change)"
+                            : "patched")));
   }
 }

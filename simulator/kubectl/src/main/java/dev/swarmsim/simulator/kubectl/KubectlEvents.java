@@ -34,15 +34,14 @@ final class KubectlEvents {
           event -> print(List.of(event)));
     }
     return run.list(ApiKind.EVENT, namespace, "", fields())
-        .thenAccept(
-            events -> {
-              if (events.stream().noneMatch(this::hasType)) {
-                run.printError(
-                    "No events found"
-                        + (namespace.isEmpty() ? "." : " in " + namespace + " namespace."));
-              }
-              print(events);
-            });
+        .thenAccept(events -> {
+          if (events.stream().noneMatch(this::hasType)) {
+            run.printError(
+                "No events found"
+                    + (namespace.isEmpty() ? "." : " in " + namespace + " namespace."));
+          }
+          print(events);
+        });
   }
 
   private String fields() {

@@ -72,13 +72,12 @@ final class KubectlExpose {
                     .toList();
     List<Tree> chosen =
         line.number("port")
-            .map(
-                number ->
-                    List.of(
-                        declared.stream()
-                            .filter(port -> port.number("port") == number)
-                            .findFirst()
-                            .orElse(Tree.of("port", number))))
+            .map(number ->
+                List.of(
+                    declared.stream()
+                        .filter(port -> port.number("port") == number)
+                        .findFirst()
+                        .orElse(Tree.of("port", number))))
             .orElse(declared);
     var ports = new ArrayList<Tree>();
     for (Tree port : chosen) {

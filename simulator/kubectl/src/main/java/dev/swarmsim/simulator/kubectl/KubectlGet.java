@@ -74,14 +74,13 @@ final class KubectlGet {
     Consumer<List<Tree>> listed =
         objects -> printWatched(line.flag("watch-only") ? List.of() : objects);
     CompletableFuture<?> exists = selection.isSingle() ? selection.fetch(part) : KubectlRun.done();
-    return exists.thenCompose(
-        found ->
-            run.watch(
-                part.type(),
-                part.namespace(),
-                fields,
-                listed,
-                object -> printWatched(List.of(object))));
+    return exists.thenCompose(found ->
+        run.watch(
+            part.type(),
+            part.namespace(),
+            fields,
+            listed,
+            object -> printWatched(List.of(object))));
   }
 
   private void printWatched(List<Tree> objects) {
@@ -109,10 +108,9 @@ final class KubectlGet {
         !path.isEmpty()
             && objects.stream()
                 .map(key)
-                .allMatch(
-                    value ->
-                        value instanceof String text
-                            && text.matches("\\d{1,18}(\\.\\d{1,9})?([KMGTPE]i|[mkMGTPE])?"));
+                .allMatch(value ->
+                    value instanceof String text
+                        && text.matches("\\d{1,18}(\\.\\d{1,9})?([KMGTPE]i|[mkMGTPE])?"));
     Comparator<String> order =
         quantities ? Comparator.comparing(Quantity::parse) : NaturalOrder.INSTANCE;
     return path.isEmpty()
@@ -220,9 +218,8 @@ final class KubectlGet {
       text.line(
           0,
           columns.stream()
-              .map(
-                  column ->
-                      column.getValue().apply(object).toString().replaceFirst("(?s)\n.*", "..."))
+              .map(column ->
+                  column.getValue().apply(object).toString().replaceFirst("(?s)\n.*", "..."))
               .collect(Collectors.joining("\t")));
     }
     return watches() ? watched.align(text) : text.asTable();

@@ -103,10 +103,9 @@ final class KubectlLine {
                 ("kubectl " + command.name()).strip(),
                 Suggestions.nearest(
                         flag, declared().map(one -> "--" + names(one).getFirst()).toList())
-                    .filter(
-                        near ->
-                            flag.matches("--.{4,}")
-                                && !near.matches("--replayed|" + Pattern.quote(flag)))
+                    .filter(near ->
+                        flag.matches("--.{4,}")
+                            && !near.matches("--replayed|" + Pattern.quote(flag)))
                     .map(near -> " (did you mean " + near + "?)")
                     .orElse("")));
   }
@@ -194,12 +193,11 @@ final class KubectlLine {
     String value = text(flag, "0");
     return GoDuration.parse(
             flag.equals("request-timeout") && value.matches("\\d+") ? value + "s" : value)
-        .orElseThrow(
-            () ->
-                invalid(
-                    flag,
-                    "time: %s duration \"%s\""
-                        .formatted(value.matches("\\d+") ? "missing unit in" : "invalid", value)));
+        .orElseThrow(() ->
+            invalid(
+                flag,
+                "time: %s duration \"%s\""
+                    .formatted(value.matches("\\d+") ? "missing unit in" : "invalid", value)));
   }
 
   private KubectlException invalid(String flag, String problem) {

@@ -46,10 +46,8 @@ final class KubectlReplace {
             ? CompletableFuture.completedFuture(object)
             : run.send(type.typed(ApiRequest.get(type.kind(), object.namespace(), object.name())))
                 .thenApply(live -> object.with(VERSION, live.text(VERSION)));
-    return versioned.thenCompose(
-        whole ->
-            run.send(
-                KubectlCreate.validated(run, type.typed(ApiRequest.update(type.kind(), whole)))));
+    return versioned.thenCompose(whole ->
+        run.send(KubectlCreate.validated(run, type.typed(ApiRequest.update(type.kind(), whole)))));
   }
 
   private static CompletableFuture<Tree> recreate(KubectlRun run, ObjectType type, Tree object) {
@@ -69,15 +67,14 @@ final class KubectlReplace {
             options,
             Tree.EMPTY);
     return KubectlRun.orEmpty(run.send(type.typed(deletion)))
-        .thenCompose(
-            response -> {
-              if (response.isEmpty() || Replayed.REHEARSED.isSet(run.line())) {
-                return KubectlRun.done();
-              }
-              run.print(KubectlDelete.message(type, object, "deleted"));
-              return KubectlDelete.gone(
-                  run, object.with("metadata.uid", response.text("details.uid", response.uid())));
-            })
+        .thenCompose(response -> {
+          if (response.isEmpty() || Replayed.REHEARSED.isSet(run.line())) {
+            return KubectlRun.done();
+          }
+          run.print(KubectlDelete.message(type, object, "deleted"));
+          return KubectlDelete.gone(
+              run, object.with("metadata.uid", response.text("details.uid", response.uid())));
+        })
         .thenCompose(gone -> run.send(creation));
   }
 }

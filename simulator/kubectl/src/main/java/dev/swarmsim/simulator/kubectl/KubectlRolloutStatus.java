@@ -17,26 +17,25 @@ final class KubectlRolloutStatus {
     boolean watches = run.line().flag("watch", true);
     long timeoutNanos = run.line().nanos("timeout");
     return KubectlRollout.selection(run)
-        .each(
-            object -> {
-              ApiKind kind = KubectlRollout.rolling(run, object, "status viewer");
-              return run.connection()
-                  .within(
-                      timeoutNanos,
-                      run.connection()
-                          .watch(
-                              kind,
-                              object,
-                              version -> {
-                                if (version.isEmpty()) {
-                                  throw new KubectlException("object has been deleted");
-                                }
-                                String status = status(kind, version);
-                                run.print(status);
-                                return !watches || !status.startsWith("Waiting");
-                              }),
-                      new KubectlException("timed out waiting for the condition"));
-            });
+        .each(object -> {
+          ApiKind kind = KubectlRollout.rolling(run, object, "status viewer");
+          return run.connection()
+              .within(
+                  timeoutNanos,
+                  run.connection()
+                      .watch(
+                          kind,
+                          object,
+                          version -> {
+                            if (version.isEmpty()) {
+                              throw new KubectlException("object has been deleted");
+                            }
+                            String status = status(kind, version);
+                            run.print(status);
+                            return !watches || !status.startsWith("Waiting");
+                          }),
+                  new KubectlException("timed out waiting for the condition"));
+        });
   }
 
   private static String status(ApiKind kind, Tree object) {

@@ -59,32 +59,28 @@ final class KubectlRun {
   CompletableFuture<CommandClient.Result> start() {
     CompletableFuture<?> unused =
         done()
-            .thenCompose(
-                none -> {
-                  Replayed.rejectLaterCommand(line);
-                  OutputFormat.normalize(line, files);
-                  KubectlAuth.impersonate(this);
-                  return line.flag("help")
-                      ? KubectlTable.help(this)
-                      : line.command().action().apply(this);
-                })
+            .thenCompose(none -> {
+              Replayed.rejectLaterCommand(line);
+              OutputFormat.normalize(line, files);
+              KubectlAuth.impersonate(this);
+              return line.flag("help")
+                  ? KubectlTable.help(this)
+                  : line.command().action().apply(this);
+            })
             .thenRun(() -> printed.forEach(object -> write(1, ObjectPrinter.print(line, object))))
-            .exceptionally(
-                failure -> {
-                  errors.add(KubectlException.of(failure));
-                  return null;
-                })
-            .thenRun(
-                () -> {
-                  errors.forEach(
-                      error -> write(2, errors.size() == 1 ? error.alone() : error.amongOthers()));
-                  end(errors.isEmpty() ? 0 : errors.getLast().exitCode());
-                })
-            .exceptionally(
-                bug -> {
-                  result.completeExceptionally(bug);
-                  return null;
-                });
+            .exceptionally(failure -> {
+              errors.add(KubectlException.of(failure));
+              return null;
+            })
+            .thenRun(() -> {
+              errors.forEach(
+                  error -> write(2, errors.size() == 1 ? error.alone() : error.amongOthers()));
+              end(errors.isEmpty() ? 0 : errors.getLast().exitCode());
+            })
+            .exceptionally(bug -> {
+              result.completeExceptionally(bug);
+              return null;
+            });
     ApiConnection.atEnd(result, connection::close);
     return result;
   }
@@ -128,13 +124,12 @@ final class KubectlRun {
   /** Returns the console, or rejects a command or flag that cannot work without one. */
   CommandConsole requireConsole(String what, String remedy) {
     console.ifPresent(CommandConsole::usesShell);
-    return console.orElseThrow(
-        () ->
-            new KubectlException(
-                "swarmsim's built-in kubectl has "
-                    + what
-                    + " only in the shell of a machine; "
-                    + remedy));
+    return console.orElseThrow(() ->
+        new KubectlException(
+            "swarmsim's built-in kubectl has "
+                + what
+                + " only in the shell of a machine; "
+                + remedy));
   }
 
   String namespace() {
@@ -207,21 +202,19 @@ final class KubectlRun {
     CompletableFuture<Void> all = done();
     for (T item : items) {
       all =
-          all.thenCompose(
-              none ->
-                  done()
-                      .thenCompose(ready -> work.apply(item))
-                      .handle(
-                          (value, failure) -> {
-                            if (failure != null) {
-                              KubectlException error = KubectlException.of(failure);
-                              if (error.isFatal()) {
-                                throw error;
-                              }
-                              fail(error);
-                            }
-                            return null;
-                          }));
+          all.thenCompose(none ->
+              done()
+                  .thenCompose(ready -> work.apply(item))
+                  .handle((value, failure) -> {
+                    if (failure != null) {
+                      KubectlException error = KubectlException.of(failure);
+                      if (error.isFatal()) {
+                        throw error;
+                      }
+                      fail(error);
+                    }
+                    return null;
+                  }));
     }
     return all;
   }
@@ -256,17 +249,16 @@ final class KubectlRun {
                 .with("dryRun", isDryRun("server") ? "All" : null);
     return connection
         .send(Replayed.adapt(line, sent))
-        .thenApply(
-            response -> {
-              if (request.kind() == ApiKind.ENDPOINTS) {
-                warn("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice");
-              }
-              response.warnings().forEach(this::warn);
-              if (!response.succeeded()) {
-                throw new KubectlException(response);
-              }
-              return response.body();
-            });
+        .thenApply(response -> {
+          if (request.kind() == ApiKind.ENDPOINTS) {
+            warn("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice");
+          }
+          response.warnings().forEach(this::warn);
+          if (!response.succeeded()) {
+            throw new KubectlException(response);
+          }
+          return response.body();
+        });
   }
 
   CompletableFuture<List<Tree>> list(ApiKind kind, String namespace, String labels, String fields) {
@@ -297,13 +289,12 @@ final class KubectlRun {
             .with("labelSelector", line.text("selector"))
             .with("fieldSelector", fields);
     return send(request)
-        .thenCompose(
-            list -> {
-              listed.accept(list.trees("items").stream().map(type::typed).toList());
-              return connection.follow(
-                  request.with("resourceVersion", list.text("metadata.resourceVersion")),
-                  object -> changed.accept(type.typed(object)));
-            });
+        .thenCompose(list -> {
+          listed.accept(list.trees("items").stream().map(type::typed).toList());
+          return connection.follow(
+              request.with("resourceVersion", list.text("metadata.resourceVersion")),
+              object -> changed.accept(type.typed(object)));
+        });
   }
 
   /** Returns a request for a patch of the type json, merge or strategic. */
@@ -350,12 +341,10 @@ final class KubectlRun {
   ObjectType typeOf(Tree object) {
     return ApiKind.of(object)
         .map(ObjectType::of)
-        .or(
-            () ->
-                customType(
-                    resource ->
-                        resource.kind().equals(object.text("kind"))
-                            && resource.apiVersion().equals(object.text("apiVersion"))))
+        .or(() ->
+            customType(resource ->
+                resource.kind().equals(object.text("kind"))
+                    && resource.apiVersion().equals(object.text("apiVersion"))))
         .orElseThrow();
   }
 
@@ -377,13 +366,12 @@ final class KubectlRun {
 
   /** Returns a request's result, or an empty tree if its object is not found. */
   static CompletableFuture<Tree> orEmpty(CompletableFuture<Tree> request) {
-    return request.exceptionally(
-        failure -> {
-          KubectlException error = KubectlException.of(failure);
-          if (error.code() != 404) {
-            throw error;
-          }
-          return Tree.EMPTY;
-        });
+    return request.exceptionally(failure -> {
+      KubectlException error = KubectlException.of(failure);
+      if (error.code() != 404) {
+        throw error;
+      }
+      return Tree.EMPTY;
+    });
   }
 }

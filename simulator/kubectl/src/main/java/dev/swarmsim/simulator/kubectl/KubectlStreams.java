@@ -64,13 +64,12 @@ final class KubectlStreams {
     var selection = new ObjectSelection(run, List.of("pods"), true);
     return selection
         .fetch()
-        .thenCompose(
-            pods -> {
-              if (pods.isEmpty()) {
-                selection.reportNone();
-              }
-              return logs(run, pods, container, options);
-            });
+        .thenCompose(pods -> {
+          if (pods.isEmpty()) {
+            selection.reportNone();
+          }
+          return logs(run, pods, container, options);
+        });
   }
 
   /** Prints one log after the other, or follows all of them concurrently. */
@@ -148,29 +147,28 @@ final class KubectlStreams {
     }
     rejectInteractive(run, line.trailing());
     return pod(run, line.arguments().getFirst(), false)
-        .thenCompose(
-            pod -> {
-              if (Pods.isFinished(pod)) {
-                throw new KubectlException(
-                    "cannot exec into a container in a completed pod; current phase is "
-                        + Pods.phase(pod));
-              } else if (Pods.node(pod).isEmpty()) {
-                throw new KubectlException(
-                    ApiError.badRequest("pod " + pod.name() + " does not have a host assigned")
-                        .result());
-              } else if (line.flag("tty") && line.flag("stdin") && !run.readsTerminal()) {
-                run.printError(
-                    "Unable to use a TTY - input is not a terminal or the right kind of file");
-              }
-              return stream(
-                  run,
-                  pod,
-                  container(run, pod, line.text("container")),
-                  "exec",
-                  Tree.of("command", line.trailing(), "stdin", line.flag("stdin")),
-                  line.stdin(),
-                  run::write);
-            });
+        .thenCompose(pod -> {
+          if (Pods.isFinished(pod)) {
+            throw new KubectlException(
+                "cannot exec into a container in a completed pod; current phase is "
+                    + Pods.phase(pod));
+          } else if (Pods.node(pod).isEmpty()) {
+            throw new KubectlException(
+                ApiError.badRequest("pod " + pod.name() + " does not have a host assigned")
+                    .result());
+          } else if (line.flag("tty") && line.flag("stdin") && !run.readsTerminal()) {
+            run.printError(
+                "Unable to use a TTY - input is not a terminal or the right kind of file");
+          }
+          return stream(
+              run,
+              pod,
+              container(run, pod, line.text("container")),
+              "exec",
+              Tree.of("command", line.trailing(), "stdin", line.flag("stdin")),
+              line.stdin(),
+              run::write);
+        });
   }
 
   /**
@@ -183,49 +181,42 @@ final class KubectlStreams {
     return selection
         .fetch(selection.parts().getFirst())
         .exceptionally(
-            KubectlRun.rethrow(
-                error ->
-                    forLogs && error.code() == 404
-                        ? new KubectlException(
-                            "error from server (NotFound): %s in namespace \"%s\""
-                                .formatted(error.getMessage(), run.namespace()))
-                        : error))
-        .thenCompose(
-            found -> {
-              Tree object = found.getFirst();
-              ApiKind kind = KubectlRun.kindOf(object);
-              if (kind == ApiKind.POD) {
-                return CompletableFuture.completedFuture(object);
-              } else if (!object.has("spec.selector")) {
-                throw new KubectlException(ObjectPrinter.name(object) + " selects no pods");
-              }
-              Selector selector =
-                  kind == ApiKind.SERVICE
-                      ? Selector.ofLabels(object.tree("spec.selector"))
-                      : Selector.ofWorkload(object);
-              return run.list(ApiKind.POD, object.namespace(), selector.toString(), "")
-                  .thenApply(
-                      pods -> {
-                        Tree first =
-                            pods.stream()
-                                .min(
-                                    Comparator.<Tree, Boolean>comparing(pod -> !Pods.isReady(pod))
-                                        .thenComparing(pod -> !Pods.phase(pod).equals("Running"))
-                                        .thenComparing(
-                                            pod ->
-                                                Conditions.find(pod, "Ready")
-                                                    .text("lastTransitionTime")))
-                                .orElseThrow(
-                                    () ->
-                                        new KubectlException(
-                                            "timed out waiting for the condition"));
-                        if (forLogs && pods.size() > 1) {
-                          run.printError(
-                              "Found %d pods, using pod/%s".formatted(pods.size(), first.name()));
-                        }
-                        return first;
-                      });
-            });
+            KubectlRun.rethrow(error ->
+                forLogs && error.code() == 404
+                    ? new KubectlException(
+                        "error from server (NotFound): %s in namespace \"%s\""
+                            .formatted(error.getMessage(), run.namespace()))
+                    : error))
+        .thenCompose(found -> {
+          Tree object = found.getFirst();
+          ApiKind kind = KubectlRun.kindOf(object);
+          if (kind == ApiKind.POD) {
+            return CompletableFuture.completedFuture(object);
+          } else if (!object.has("spec.selector")) {
+            throw new KubectlException(ObjectPrinter.name(object) + " selects no pods");
+          }
+          Selector selector =
+              kind == ApiKind.SERVICE
+                  ? Selector.ofLabels(object.tree("spec.selector"))
+                  : Selector.ofWorkload(object);
+          return run.list(ApiKind.POD, object.namespace(), selector.toString(), "")
+              .thenApply(pods -> {
+                Tree first =
+                    pods.stream()
+                        .min(
+                            Comparator.<Tree, Boolean>comparing(pod -> !Pods.isReady(pod))
+                                .thenComparing(pod -> !Pods.phase(pod).equals("Running"))
+                                .thenComparing(pod ->
+                                    Conditions.find(pod, "Ready").text("lastTransitionTime")))
+                        .orElseThrow(
+                            () -> new KubectlException("timed out waiting for the condition"));
+                if (forLogs && pods.size() > 1) {
+                  run.printError(
+                      "Found %d pods, using pod/%s".formatted(pods.size(), first.name()));
+                }
+                return first;
+              });
+        });
   }
 
   static String container(KubectlRun run, Tree pod, String named) {
@@ -268,59 +259,53 @@ final class KubectlStreams {
           "container %s is not valid for pod %s".formatted(container, pod.name()));
     }
     return run.connection()
-        .<Void>call(
-            (process, server, response) -> {
-              run.connection()
-                  .require(
-                      server,
-                      Access.to(
-                          log ? "get" : "create",
-                          ApiKind.POD.resource(),
-                          kind,
-                          pod.namespace(),
-                          pod.name()));
-              ApiEndpoint.OpenStream stream =
-                  process.openStream(
-                      Pods.node(pod),
+        .<Void>call((process, server, response) -> {
+          run.connection()
+              .require(
+                  server,
+                  Access.to(
+                      log ? "get" : "create",
+                      ApiKind.POD.resource(),
                       kind,
-                      StreamTargets.containerId(pod, container, log, previous),
-                      options,
-                      new ApiEndpoint.StreamReader() {
-                        @Override
-                        public void output(int channel, String text) {
-                          output.accept(channel, text);
-                        }
+                      pod.namespace(),
+                      pod.name()));
+          ApiEndpoint.OpenStream stream =
+              process.openStream(
+                  Pods.node(pod),
+                  kind,
+                  StreamTargets.containerId(pod, container, log, previous),
+                  options,
+                  new ApiEndpoint.StreamReader() {
+                    @Override
+                    public void output(int channel, String text) {
+                      output.accept(channel, text);
+                    }
 
-                        @Override
-                        public void ended(int exitCode, String error) {
-                          if (!error.isEmpty()) {
-                            response.completeExceptionally(
-                                new KubectlException(
-                                    new ApiError(
-                                            500,
-                                            "InternalError",
-                                            "Internal error occurred: " + error)
-                                        .result()));
-                          } else if (exitCode != 0) {
-                            response.completeExceptionally(
-                                KubectlException.fatal(
-                                    "command terminated with exit code " + exitCode, exitCode));
-                          } else {
-                            response.complete(null);
-                          }
-                        }
-                      });
-              if (options.flag("stdin")) {
-                stream.input().accept(Optional.of(input));
-                stream.input().accept(Optional.empty());
-              }
-              ApiConnection.atEnd(response, () -> process.serve(same -> stream.close().run()));
-            })
+                    @Override
+                    public void ended(int exitCode, String error) {
+                      if (!error.isEmpty()) {
+                        response.completeExceptionally(
+                            new KubectlException(
+                                new ApiError(
+                                        500, "InternalError", "Internal error occurred: " + error)
+                                    .result()));
+                      } else if (exitCode != 0) {
+                        response.completeExceptionally(
+                            KubectlException.fatal(
+                                "command terminated with exit code " + exitCode, exitCode));
+                      } else {
+                        response.complete(null);
+                      }
+                    }
+                  });
+          if (options.flag("stdin")) {
+            stream.input().accept(Optional.of(input));
+            stream.input().accept(Optional.empty());
+          }
+          ApiConnection.atEnd(response, () -> process.serve(same -> stream.close().run()));
+        })
         .exceptionally(
-            KubectlRun.rethrow(
-                error ->
-                    !log && error.code() == 500
-                        ? new KubectlException(error.getMessage())
-                        : error));
+            KubectlRun.rethrow(error ->
+                !log && error.code() == 500 ? new KubectlException(error.getMessage()) : error));
   }
 }

@@ -203,20 +203,16 @@ final class KubectlTable {
         : ENTRIES.stream()
             .filter(entry -> entry.name().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    KubectlException.needsServe(
-                        "the command `%s`%s"
-                            .formatted(
-                                name,
-                                Suggestions.nearest(
-                                        name, ENTRIES.stream().map(Entry::name).toList())
-                                    .filter(
-                                        near ->
-                                            !MissingCommands.includes(name)
-                                                && !near.equals(command.name()))
-                                    .map(near -> " (did you mean `" + near + "`?)")
-                                    .orElse(""))));
+            .orElseThrow(() ->
+                KubectlException.needsServe(
+                    "the command `%s`%s"
+                        .formatted(
+                            name,
+                            Suggestions.nearest(name, ENTRIES.stream().map(Entry::name).toList())
+                                .filter(near ->
+                                    !MissingCommands.includes(name) && !near.equals(command.name()))
+                                .map(near -> " (did you mean `" + near + "`?)")
+                                .orElse(""))));
   }
 
   /** Prints the flags of a command and the commands below it. */
@@ -225,12 +221,11 @@ final class KubectlTable {
     if (!command.flags().isEmpty()) {
       run.print("Flags of kubectl " + command.name() + ":");
       Stream.of(command.flags().strip().split(" +", -1))
-          .forEach(
-              flag ->
-                  run.print(
-                      flag.equals("--")
-                          ? "  -- COMMAND..."
-                          : "  --" + flag.replace(",", ", -").replace("=", " VALUE")));
+          .forEach(flag ->
+              run.print(
+                  flag.equals("--")
+                      ? "  -- COMMAND..."
+                      : "  --" + flag.replace(",", ", -").replace("=", " VALUE")));
     }
     if (hasSubcommands(command)) {
       run.print("Commands of swarmsim's built-in kubectl:");

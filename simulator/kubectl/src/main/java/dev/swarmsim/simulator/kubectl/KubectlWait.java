@@ -42,36 +42,33 @@ final class KubectlWait {
     var selection = new ObjectSelection(run, run.line().arguments(), false);
     var objects = new ArrayList<Tree>();
     return run.each(selection.parts(), part -> find(selection, part).thenAccept(objects::addAll))
-        .thenCompose(
-            none -> {
-              if (objects.isEmpty() && !run.hasFailed() && !goal.equals("delete")) {
-                throw new KubectlException("no matching resources found");
-              }
-              return run.each(objects, object -> await(object, test));
-            });
+        .thenCompose(none -> {
+          if (objects.isEmpty() && !run.hasFailed() && !goal.equals("delete")) {
+            throw new KubectlException("no matching resources found");
+          }
+          return run.each(objects, object -> await(object, test));
+        });
   }
 
   /** Fetches objects. For {@code create} and {@code delete}, a missing one is no error. */
   private CompletableFuture<List<Tree>> find(ObjectSelection selection, ObjectSelection.Part part) {
     return selection
         .fetch(part)
-        .exceptionally(
-            failure -> {
-              KubectlException error = KubectlException.of(failure);
-              if (error.code() != 404 || !goal.matches("create|delete")) {
-                throw error;
-              }
-              return List.of();
-            })
-        .thenCompose(
-            found -> {
-              if (!found.isEmpty() || !goal.equals("create")) {
-                return CompletableFuture.completedFuture(found);
-              } else if (run.connection().dateNanos() >= deadlineNanos) {
-                throw new KubectlException("timed out waiting for the condition");
-              }
-              return run.connection().sleep(POLL_NANOS).thenCompose(none -> find(selection, part));
-            });
+        .exceptionally(failure -> {
+          KubectlException error = KubectlException.of(failure);
+          if (error.code() != 404 || !goal.matches("create|delete")) {
+            throw error;
+          }
+          return List.of();
+        })
+        .thenCompose(found -> {
+          if (!found.isEmpty() || !goal.equals("create")) {
+            return CompletableFuture.completedFuture(found);
+          } else if (run.connection().dateNanos() >= deadlineNanos) {
+            throw new KubectlException("timed out waiting for the condition");
+          }
+          return run.connection().sleep(POLL_NANOS).thenCompose(none -> find(selection, part));
+        });
   }
 
   private CompletableFuture<Void> await(Tree object, Predicate<Tree> test) {

@@ -67,39 +67,34 @@ final class ManifestFiles {
    */
   private Optional<String> readManifest(String path) {
     return read(path)
-        .or(
-            () ->
-                files
-                    .directory()
-                    .flatMap(
-                        directory -> {
-                          try {
-                            Path file = directory.resolve(path);
-                            if (!Files.isRegularFile(file)) {
-                              return Optional.empty();
-                            }
-                            byte[] bytes = Files.readAllBytes(file);
-                            boolean wide =
-                                bytes.length > 1
-                                    && (bytes[0] ^ bytes[1]) == 1
-                                    && (bytes[0] | 1) == -1;
-                            String text =
-                                new String(
-                                    bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-                            onRead.accept(path, text);
-                            return Optional.of(text);
-                          } catch (InvalidPathException malformed) {
-                            return Optional.empty();
-                          } catch (IOException unreadable) {
-                            throw new KubectlException(
-                                "open "
-                                    + path
-                                    + ": "
-                                    + "cannot be read ("
-                                    + unreadable.getClass().getSimpleName()
-                                    + ")");
-                          }
-                        }));
+        .or(() ->
+            files
+                .directory()
+                .flatMap(directory -> {
+                  try {
+                    Path file = directory.resolve(path);
+                    if (!Files.isRegularFile(file)) {
+                      return Optional.empty();
+                    }
+                    byte[] bytes = Files.readAllBytes(file);
+                    boolean wide =
+                        bytes.length > 1 && (bytes[0] ^ bytes[1]) == 1 && (bytes[0] | 1) == -1;
+                    String text =
+                        new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+                    onRead.accept(path, text);
+                    return Optional.of(text);
+                  } catch (InvalidPathException malformed) {
+                    return Optional.empty();
+                  } catch (IOException unreadable) {
+                    throw new KubectlException(
+                        "open "
+                            + path
+                            + ": "
+                            + "cannot be read ("
+                            + unreadable.getClass().getSimpleName()
+                            + ")");
+                  }
+                }));
   }
 
   /** Reads all files that a line names. */
@@ -169,12 +164,11 @@ final class ManifestFiles {
       try (Stream<Path> tree = Files.walk(root, recursive ? Integer.MAX_VALUE : 1)) {
         List<String> paths =
             tree.filter(Files::isRegularFile)
-                .map(
-                    file ->
-                        prefix
-                            + root.relativize(file)
-                                .toString()
-                                .replace(root.getFileSystem().getSeparator(), "/"))
+                .map(file ->
+                    prefix
+                        + root.relativize(file)
+                            .toString()
+                            .replace(root.getFileSystem().getSeparator(), "/"))
                 .filter(wanted)
                 .sorted()
                 .toList();
@@ -243,14 +237,13 @@ final class ManifestFiles {
     for (String map : List.of("labels", "annotations")) {
       object
           .tree("metadata." + map)
-          .forEach(
-              (key, text) -> {
-                if (text instanceof Number || text instanceof Boolean) {
-                  throw new KubectlException(
-                      "unable to decode \"%s\": json: cannot unmarshal %s into Go struct field ObjectMeta.metadata.%s of type string"
-                          .formatted(source, text instanceof Number ? "number" : "bool", map));
-                }
-              });
+          .forEach((key, text) -> {
+            if (text instanceof Number || text instanceof Boolean) {
+              throw new KubectlException(
+                  "unable to decode \"%s\": json: cannot unmarshal %s into Go struct field ObjectMeta.metadata.%s of type string"
+                      .formatted(source, text instanceof Number ? "number" : "bool", map));
+            }
+          });
     }
     // kubectl also maps a kind in lower case, which the server then rejects.
     Predicate<ResourceName> matches =
@@ -266,16 +259,15 @@ final class ManifestFiles {
                 run,
                 view.<Predicate<ResourceName>>map(one -> one.kind().resource()::equals)
                     .orElse(matches))
-            .orElseThrow(
-                () ->
-                    new KubectlException(
-                        "resource mapping not found for name: \"%s\" namespace: \"%s\" from \"%s\": no matches for kind \"%s\" in version \"%s\"\nensure CRDs are installed first"
-                            .formatted(
-                                object.name(),
-                                object.namespace(),
-                                source,
-                                object.text("kind"),
-                                object.text("apiVersion"))));
+            .orElseThrow(() ->
+                new KubectlException(
+                    "resource mapping not found for name: \"%s\" namespace: \"%s\" from \"%s\": no matches for kind \"%s\" in version \"%s\"\nensure CRDs are installed first"
+                        .formatted(
+                            object.name(),
+                            object.namespace(),
+                            source,
+                            object.text("kind"),
+                            object.text("apiVersion"))));
     String namespace = object.namespace().isEmpty() ? run.namespace() : object.namespace();
     if (kind.isNamespaced() && run.line().has("namespace") && !namespace.equals(run.namespace())) {
       throw new KubectlException(

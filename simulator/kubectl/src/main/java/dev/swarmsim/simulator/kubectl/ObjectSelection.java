@@ -45,14 +45,10 @@ final class ObjectSelection {
       }
       run.files()
           .manifests(run)
-          .forEach(
-              one ->
-                  parts.add(
-                      new Part(
-                          one.type(),
-                          one.object().namespace(),
-                          one.object().name(),
-                          one.source())));
+          .forEach(one ->
+              parts.add(
+                  new Part(
+                      one.type(), one.object().namespace(), one.object().name(), one.source())));
     } else if (words.isEmpty()) {
       throw new KubectlException(
           """
@@ -127,10 +123,8 @@ final class ObjectSelection {
                     && (typed.length == 1
                         || typed[1].equals(resource.group())
                         || typed[1].equals(resource.version() + "." + resource.group())))
-        .orElseThrow(
-            () ->
-                new KubectlException(
-                    "the server doesn't have a resource type \"" + typed[0] + "\""));
+        .orElseThrow(() ->
+            new KubectlException("the server doesn't have a resource type \"" + typed[0] + "\""));
   }
 
   /** Returns the kind that passes a test, or throws if it is one that is not simulated. */
@@ -140,15 +134,14 @@ final class ObjectSelection {
             ApiKind.BUILT_IN.stream().filter(kind -> isMissing(run, kind)).map(ApiKind::resource))
         .filter(test)
         .findFirst()
-        .ifPresent(
-            resource -> {
-              throw new KubectlException(
-                  ApiError.notSimulated(
-                          "the kind "
-                              + resource.kind()
-                              + "; its guide to Kubernetes lists the kinds that it has")
-                      .result());
-            });
+        .ifPresent(resource -> {
+          throw new KubectlException(
+              ApiError.notSimulated(
+                      "the kind "
+                          + resource.kind()
+                          + "; its guide to Kubernetes lists the kinds that it has")
+                  .result());
+        });
     return ApiKind.BUILT_IN.stream()
         .filter(kind -> test.test(kind.resource()))
         .findFirst()
@@ -175,16 +168,15 @@ final class ObjectSelection {
       String fields = run.line().text("field-selector");
       return run.list(part.type(), part.namespace(), labels, fields)
           .exceptionally(
-              KubectlRun.rethrow(
-                  error ->
-                      error.code() != 400
-                          ? error
-                          : error.after(
-                              "Unable to find \"%s\" that match label selector \"%s\", field selector \"%s\": "
-                                  .formatted(
-                                      ObjectPrinter.resource(part.type().resource()),
-                                      labels,
-                                      fields))));
+              KubectlRun.rethrow(error ->
+                  error.code() != 400
+                      ? error
+                      : error.after(
+                          "Unable to find \"%s\" that match label selector \"%s\", field selector \"%s\": "
+                              .formatted(
+                                  ObjectPrinter.resource(part.type().resource()),
+                                  labels,
+                                  fields))));
     } else if (part.name().isEmpty()) {
       throw new KubectlException("resource name may not be empty");
     }

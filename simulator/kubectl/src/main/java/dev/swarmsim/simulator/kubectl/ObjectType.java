@@ -45,11 +45,10 @@ record ObjectType(ApiKind kind, Optional<CustomType> custom) {
 
   List<Object> cells(Tree object, long nowNanos) {
     return custom
-        .map(
-            type ->
-                CustomColumns.cells(type, object, nowNanos).stream()
-                    .map(cell -> cell == Tree.Null.NULL ? "" : cell)
-                    .toList())
+        .map(type ->
+            CustomColumns.cells(type, object, nowNanos).stream()
+                .map(cell -> cell == Tree.Null.NULL ? "" : cell)
+                .toList())
         .orElseGet(() -> KindColumns.cells(kind, object, nowNanos));
   }
 

@@ -40,10 +40,9 @@ final class OutputFormat {
       String text =
           files
               .read(path.get())
-              .orElseThrow(
-                  () ->
-                      new KubectlException(
-                          "error reading template " + path.get() + ": no such file or directory"));
+              .orElseThrow(() ->
+                  new KubectlException(
+                      "error reading template " + path.get() + ": no such file or directory"));
       String kind = format.substring(0, format.indexOf("-file="));
       format = kind + "=" + (kind.equals("custom-columns") ? columns(text) : text);
     }

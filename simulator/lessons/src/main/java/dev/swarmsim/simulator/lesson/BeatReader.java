@@ -26,13 +26,12 @@ final class BeatReader {
   static List<Beat> beats(Optional<DocumentValue> list) {
     return list.stream()
         .flatMap(items -> items.items("a beat", 1, MAX_BEATS).stream())
-        .map(
-            item -> {
-              if (!item.keys().isEmpty()) {
-                item.checkKeys("say", "point", "layers", "holds", "in");
-              }
-              return beat(item, false);
-            })
+        .map(item -> {
+          if (!item.keys().isEmpty()) {
+            item.checkKeys("say", "point", "layers", "holds", "in");
+          }
+          return beat(item, false);
+        })
         .toList();
   }
 
@@ -57,19 +56,16 @@ final class BeatReader {
     }
     for (String key : List.of("say", "holds", "when", "until", "if")) {
       item.get(key)
-          .filter(
-              value ->
-                  value
-                      .text()
-                      .filter(
-                          text ->
-                              (key.equals("say") ? MANAGER_IN_TEXT : MANAGER).matcher(text).find())
-                      .isPresent())
-          .ifPresent(
-              value ->
-                  value.reject(
-                      "a condition about the swarm cannot name a manager; use leader, writable or"
-                          + " managers-up"));
+          .filter(value ->
+              value
+                  .text()
+                  .filter(
+                      text -> (key.equals("say") ? MANAGER_IN_TEXT : MANAGER).matcher(text).find())
+                  .isPresent())
+          .ifPresent(value ->
+              value.reject(
+                  "a condition about the swarm cannot name a manager; use leader, writable or"
+                      + " managers-up"));
     }
     return true;
   }

@@ -102,20 +102,18 @@ public final class LessonReader {
         BeatReader.layers(step).or(() -> layers),
         BeatReader.beats(step.get("say")),
         items(step, "file")
-            .flatMap(
-                item ->
-                    item.text().map(path -> new LessonAction.PrintFile(item.line(), path)).stream())
+            .flatMap(item ->
+                item.text().map(path -> new LessonAction.PrintFile(item.line(), path)).stream())
             .toList(),
         step.get("choose").map(LessonReader::choices).orElse(List.of()),
         text(step, "ask"),
         step.get("options").map(LessonReader::options).orElse(List.of()),
         step.get("task")
-            .map(
-                task ->
-                    new LessonStep.Task(
-                        LessonText.read(task, false),
-                        LessonActionReader.actions(step.get("do")),
-                        step.get("goal").flatMap(DocumentValue::condition))),
+            .map(task ->
+                new LessonStep.Task(
+                    LessonText.read(task, false),
+                    LessonActionReader.actions(step.get("do")),
+                    step.get("goal").flatMap(DocumentValue::condition))),
         LessonActionReader.actions(step.get("then")),
         BeatReader.stops(step.get("stops")),
         items(step, "score").flatMap(item -> item.criterion().stream()).toList(),
@@ -125,10 +123,8 @@ public final class LessonReader {
   private static void requires(DocumentValue step, String key, String other, String meaning) {
     if (step.get(other).isEmpty()) {
       step.get(key)
-          .ifPresent(
-              value ->
-                  value.reject(
-                      "a step with \"%s\" needs \"%s\": %s".formatted(key, other, meaning)));
+          .ifPresent(value ->
+              value.reject("a step with \"%s\" needs \"%s\": %s".formatted(key, other, meaning)));
     }
   }
 
@@ -166,11 +162,10 @@ public final class LessonReader {
     boolean tested = item.get("if").isPresent() || item.get("shows").isPresent();
     if (!tested) {
       item.get("otherwise")
-          .ifPresent(
-              value ->
-                  value.reject(
-                      "an option without a test is always wrong, so its reply belongs under"
-                          + " \"why\""));
+          .ifPresent(value ->
+              value.reject(
+                  "an option without a test is always wrong, so its reply belongs under"
+                      + " \"why\""));
     }
     return new ScriptStep.Option(
         item.line(),

@@ -70,12 +70,11 @@ public record LessonText(String template, Map<String, Expression> facts) {
   public String fill(Facts now, long waitedNanos, String who) {
     return PLACEHOLDER
         .matcher(template)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    found.group(1).isEmpty()
-                        ? value(found.group(2), now, waitedNanos, who)
-                        : found.group().substring(1)));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                found.group(1).isEmpty()
+                    ? value(found.group(2), now, waitedNanos, who)
+                    : found.group().substring(1)));
   }
 
   private String value(String content, Facts now, long waitedNanos, String who) {

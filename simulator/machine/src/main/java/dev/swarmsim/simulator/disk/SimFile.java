@@ -190,11 +190,10 @@ final class SimFile {
   /** Makes the cached content durable, except for data dropped by a failed sync. */
   private void crashed() {
     sync();
-    platter.ifPresent(
-        left -> {
-          content = SparseBytes.of(left);
-          length = left.length;
-        });
+    platter.ifPresent(left -> {
+      content = SparseBytes.of(left);
+      length = left.length;
+    });
     platter = Optional.empty();
     forgotten = Loss.NONE;
   }

@@ -74,11 +74,10 @@ public final class Injection {
   /** Adds an effect that occurs when a counter changes; it receives the change since this call. */
   public void count(LongSupplier counter, LongFunction<FaultEffect> effect) {
     long before = counter.getAsLong();
-    watch(
-        () -> {
-          long change = counter.getAsLong() - before;
-          return change == 0 ? List.of() : List.of(effect.apply(change));
-        });
+    watch(() -> {
+      long change = counter.getAsLong() - before;
+      return change == 0 ? List.of() : List.of(effect.apply(change));
+    });
   }
 
   /** Returns an empty injection, for a later change whose effects do not count as this one's. */

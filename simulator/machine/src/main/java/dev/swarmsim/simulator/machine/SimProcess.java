@@ -143,11 +143,10 @@ public final class SimProcess implements VirtualClock {
   public EventQueue.Scheduled routineAfter(
       long delayNanos, LongSupplier steadyNanos, Runnable task) {
     return after(delayNanos, task)
-        .routineUntil(
-            () -> {
-              long nanos = gate.crashed() ? Long.MAX_VALUE : steadyNanos.getAsLong();
-              return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : virtualAt(nowNanos() + nanos);
-            });
+        .routineUntil(() -> {
+          long nanos = gate.crashed() ? Long.MAX_VALUE : steadyNanos.getAsLong();
+          return nanos > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : virtualAt(nowNanos() + nanos);
+        });
   }
 
   /** Runs a task now, or on resume if the process is paused; drops it if the process was killed. */

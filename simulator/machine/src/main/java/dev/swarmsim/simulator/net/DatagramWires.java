@@ -120,12 +120,11 @@ public final class DatagramWires implements ProcessWires {
 
     @SuppressWarnings("unchecked") // Sender and receiver use the same codec.
     private void take(String from, Supplier<?> payload) {
-      gate.enter(
-          () -> {
-            if (!closed) {
-              listener.received(from, (M) payload.get());
-            }
-          });
+      gate.enter(() -> {
+        if (!closed) {
+          listener.received(from, (M) payload.get());
+        }
+      });
     }
 
     @Override

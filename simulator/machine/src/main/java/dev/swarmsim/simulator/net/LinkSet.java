@@ -76,21 +76,20 @@ public final class LinkSet {
   /** Returns a new set of the links whose target is among those given for their source. */
   public LinkSet restrictedTo(Function<String, Set<String>> targetsOf) {
     var kept = new LinkSet(names);
-    rows.forEach(
-        (source, row) -> {
-          Set<String> targets = targetsOf.apply(names.get(source));
-          var keptRow = new BitSet();
-          if (row.cardinality() < targets.size()) {
-            for (int at = row.nextSetBit(0); at >= 0; at = row.nextSetBit(at + 1)) {
-              keptRow.set(at, targets.contains(names.get(at)));
-            }
-          } else {
-            keptRow.or(positions(targets));
-            keptRow.and(row);
-          }
-          kept.rows.put(source, keptRow);
-          kept.dropIfEmpty(source);
-        });
+    rows.forEach((source, row) -> {
+      Set<String> targets = targetsOf.apply(names.get(source));
+      var keptRow = new BitSet();
+      if (row.cardinality() < targets.size()) {
+        for (int at = row.nextSetBit(0); at >= 0; at = row.nextSetBit(at + 1)) {
+          keptRow.set(at, targets.contains(names.get(at)));
+        }
+      } else {
+        keptRow.or(positions(targets));
+        keptRow.and(row);
+      }
+      kept.rows.put(source, keptRow);
+      kept.dropIfEmpty(source);
+    });
     return kept;
   }
 

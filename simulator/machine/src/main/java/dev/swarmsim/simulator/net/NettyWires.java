@@ -51,12 +51,11 @@ public final class NettyWires implements ProcessWires {
     var transport = new NettyTransport<>(wiring(process), settings, codec, listener, process::fail);
     transport
         .listen()
-        .addListener(
-            listening -> {
-              if (!listening.isSuccess()) {
-                process.fail(listening.cause());
-              }
-            });
+        .addListener(listening -> {
+          if (!listening.isSuccess()) {
+            process.fail(listening.cause());
+          }
+        });
     return transport;
   }
 

@@ -117,13 +117,12 @@ final class SimConnection {
     acceptor = new End(socket.process(), late);
     acceptor
         .gate()
-        .enter(
-            () -> {
-              late.endpoint = socket.server().accept(this);
-              if (acceptor != null) {
-                acceptor = new End(acceptor.gate(), late.endpoint);
-              }
-            });
+        .enter(() -> {
+          late.endpoint = socket.server().accept(this);
+          if (acceptor != null) {
+            acceptor = new End(acceptor.gate(), late.endpoint);
+          }
+        });
   }
 
   /**

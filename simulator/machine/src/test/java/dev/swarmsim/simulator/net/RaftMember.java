@@ -77,14 +77,13 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
     var unused =
         transport
             .listen()
-            .addListener(
-                listening -> {
-                  if (listening.isSuccess()) {
-                    input(new Input.Woken());
-                  } else {
-                    place.failures().accept(listening.cause());
-                  }
-                });
+            .addListener(listening -> {
+              if (listening.isSuccess()) {
+                input(new Input.Woken());
+              } else {
+                place.failures().accept(listening.cause());
+              }
+            });
   }
 
   /** Stops handling events, as if its process had died. */
@@ -215,11 +214,10 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
     place
         .storage()
         .execute(
-            guarded(
-                () -> {
-                  log.sync();
-                  loop.execute(guarded(pump::written));
-                }));
+            guarded(() -> {
+              log.sync();
+              loop.execute(guarded(pump::written));
+            }));
   }
 
   // ---- The application

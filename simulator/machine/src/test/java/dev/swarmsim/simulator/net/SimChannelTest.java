@@ -32,14 +32,13 @@ class SimChannelTest {
     channel.config().setConnectTimeoutMillis(2000);
 
     loop(wires, "a")
-        .execute(
-            () -> {
-              var unused = loop(wires, "a").register(channel);
-              channel
-                  .connect(new SimAddress("b", 1))
-                  .addListener(
-                      attempt -> log.add(queue.nowNanos() + " " + attempt.cause().getMessage()));
-            });
+        .execute(() -> {
+          var unused = loop(wires, "a").register(channel);
+          channel
+              .connect(new SimAddress("b", 1))
+              .addListener(
+                  attempt -> log.add(queue.nowNanos() + " " + attempt.cause().getMessage()));
+        });
     runOut();
 
     assertEquals(List.of("2000000000 connection timed out: b:1"), log);
@@ -56,11 +55,10 @@ class SimChannelTest {
     channel.pipeline().addLast(new IdleStateHandler(0, 1, 0, TimeUnit.HOURS), new IdleLog());
 
     loop(patient, "a")
-        .execute(
-            () -> {
-              var unused = loop(patient, "a").register(channel);
-              var unusedToo = channel.connect(new SimAddress("b", 1));
-            });
+        .execute(() -> {
+          var unused = loop(patient, "a").register(channel);
+          var unusedToo = channel.connect(new SimAddress("b", 1));
+        });
     while (log.size() < 2 && queue.step()) {
       // Time jumps.
     }

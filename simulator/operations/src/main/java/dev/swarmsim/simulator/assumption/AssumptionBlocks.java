@@ -28,12 +28,11 @@ public final class AssumptionBlocks {
     List<String> unused = assumptions.unused();
     if (!used.isEmpty() || !unused.isEmpty()) {
       blocks.add(new Block.Heading("Your assumptions"));
-      used.forEach(
-          (line, harms) ->
-              blocks.add(
-                  new Block.Paragraph(
-                      Tone.PLAIN,
-                      line + (harms.isEmpty() ? "" : " (accepts: " + Prose.list(harms) + ")"))));
+      used.forEach((line, harms) ->
+          blocks.add(
+              new Block.Paragraph(
+                  Tone.PLAIN,
+                  line + (harms.isEmpty() ? "" : " (accepts: " + Prose.list(harms) + ")"))));
       if (!unused.isEmpty()) {
         blocks.add(
             new Block.Paragraph(Tone.PLAIN, "Not needed here: " + String.join("; ", unused) + "."));
@@ -60,12 +59,11 @@ public final class AssumptionBlocks {
       data.put(
           "settle",
           lines.keySet().stream()
-              .map(
-                  line ->
-                      new JsonObject()
-                          .put("line", line.line())
-                          .put("dependsOn", lines.get(line))
-                          .build())
+              .map(line ->
+                  new JsonObject()
+                      .put("line", line.line())
+                      .put("dependsOn", lines.get(line))
+                      .build())
               .toList());
       data.put("likely", settlement.likely().orElse(null));
     }

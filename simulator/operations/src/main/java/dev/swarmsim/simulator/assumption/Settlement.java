@@ -54,25 +54,23 @@ public record Settlement(Map<String, Assumption> lines, Optional<String> likely)
   /** Returns the fewest lines that say the same, each with its doubts. */
   Map<Assumption, List<String>> joined() {
     var groups = new LinkedHashMap<Object, List<String>>();
-    lines.forEach(
-        (doubt, line) ->
-            groups
-                .computeIfAbsent(
-                    line.form().takesNames() ? line.form() : line, unused -> new ArrayList<>())
-                .add(doubt));
+    lines.forEach((doubt, line) ->
+        groups
+            .computeIfAbsent(
+                line.form().takesNames() ? line.form() : line, unused -> new ArrayList<>())
+            .add(doubt));
     var joined = new LinkedHashMap<Assumption, List<String>>();
-    groups.forEach(
-        (key, doubts) ->
-            joined.put(
-                key instanceof AssumptionForm form
-                    ? form.of(
-                        doubts.stream()
-                            .map(doubt -> lines.get(doubt).arguments().getFirst())
-                            .distinct()
-                            .sorted()
-                            .collect(Collectors.joining(", ")))
-                    : (Assumption) key,
-                doubts));
+    groups.forEach((key, doubts) ->
+        joined.put(
+            key instanceof AssumptionForm form
+                ? form.of(
+                    doubts.stream()
+                        .map(doubt -> lines.get(doubt).arguments().getFirst())
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(", ")))
+                : (Assumption) key,
+            doubts));
     return joined;
   }
 }

@@ -107,17 +107,15 @@ public final class UserAssumptions {
   /** Returns some harms without the gaps that the user tolerates. */
   public List<Harm> withoutToleratedGaps(List<Harm> harms) {
     return harms.stream()
-        .filter(
-            harm ->
-                !accept(
-                    harm,
-                    stated.stream()
-                        .filter(
-                            one ->
-                                harm.extent().gapNanos() > 0
-                                    && harm.extent().gapNanos() <= one.gapNanos()
-                                    && one.names(harm.subject().name()))
-                        .map(Assumption::line)))
+        .filter(harm ->
+            !accept(
+                harm,
+                stated.stream()
+                    .filter(one ->
+                        harm.extent().gapNanos() > 0
+                            && harm.extent().gapNanos() <= one.gapNanos()
+                            && one.names(harm.subject().name()))
+                    .map(Assumption::line)))
         .toList();
   }
 
@@ -147,14 +145,13 @@ public final class UserAssumptions {
   private boolean accept(Harm harm, Stream<String> lines) {
     return lines
         .findFirst()
-        .map(
-            line ->
-                acceptedBy(line)
-                    .merge(
-                        harm.key(),
-                        harm,
-                        BinaryOperator.maxBy(
-                            Comparator.comparingLong(Harm::weight).thenComparing(Harm::effect))))
+        .map(line ->
+            acceptedBy(line)
+                .merge(
+                    harm.key(),
+                    harm,
+                    BinaryOperator.maxBy(
+                        Comparator.comparingLong(Harm::weight).thenComparing(Harm::effect))))
         .isPresent();
   }
 
@@ -178,11 +175,9 @@ public final class UserAssumptions {
   /** Returns the line that settles each of some doubts. */
   public Map<String, Assumption> settling(List<String> doubts) {
     var lines = new LinkedHashMap<String, Assumption>();
-    doubts.forEach(
-        doubt ->
-            lines.put(
-                doubt,
-                proposals.getOrDefault(doubt, AssumptionForm.HARMLESS.of(subjectOf(doubt)))));
+    doubts.forEach(doubt ->
+        lines.put(
+            doubt, proposals.getOrDefault(doubt, AssumptionForm.HARMLESS.of(subjectOf(doubt)))));
     return lines;
   }
 }

@@ -87,13 +87,12 @@ public final class AuditReport {
     undecided.forEach(one -> all.add(reported(one.weakness(), lines(one), Optional.empty())));
     waived
         .values()
-        .forEach(
-            one ->
-                all.add(
-                    reported(
-                        one.weakness(),
-                        List.of(one.weakness().text()),
-                        Optional.of(one.waiver().reason()))));
+        .forEach(one ->
+            all.add(
+                reported(
+                    one.weakness(),
+                    List.of(one.weakness().text()),
+                    Optional.of(one.waiver().reason()))));
     return all;
   }
 
@@ -196,12 +195,11 @@ public final class AuditReport {
             .put(
                 "waived",
                 waived.entrySet().stream()
-                    .map(
-                        one ->
-                            new JsonObject()
-                                .put("id", one.getKey())
-                                .put("reason", one.getValue().waiver().reason())
-                                .build())
+                    .map(one ->
+                        new JsonObject()
+                            .put("id", one.getKey())
+                            .put("reason", one.getValue().waiver().reason())
+                            .build())
                     .toList())
             .put(
                 "unusedWaivers",
@@ -212,24 +210,21 @@ public final class AuditReport {
     blocks.addAll(isReview() ? survey.summary() : survey.blocks(change.isEmpty(), request.all()));
     if (request.only().isEmpty()) {
       copy.capacity()
-          .ifPresent(
-              capacity -> {
-                data.put("capacity", capacity.json());
-                if ((change.isEmpty() && copy.hasOwnNodes()) || request.all()) {
-                  blocks.addAll(capacity.blocks(request.all()));
-                }
-              });
+          .ifPresent(capacity -> {
+            data.put("capacity", capacity.json());
+            if ((change.isEmpty() && copy.hasOwnNodes()) || request.all()) {
+              blocks.addAll(capacity.blocks(request.all()));
+            }
+          });
     }
     copy.remarks().forEach(remark -> blocks.add(new Block.Paragraph(Tone.PLAIN, remark)));
     Optional<ExaminedWeakness> shown = played();
-    shown.ifPresent(
-        one -> {
-          FindingDetails.say(
-              blocks, "To see the run behind a finding, name the finding after --only:");
-          blocks.add(
-              new Block.Commands(
-                  List.of(new Block.Command(showCommand.apply(one.weakness().id()), ""))));
-        });
+    shown.ifPresent(one -> {
+      FindingDetails.say(blocks, "To see the run behind a finding, name the finding after --only:");
+      blocks.add(
+          new Block.Commands(
+              List.of(new Block.Command(showCommand.apply(one.weakness().id()), ""))));
+    });
     return new Advice(
         title,
         findings.isEmpty()
@@ -295,14 +290,12 @@ public final class AuditReport {
     if (!ids.isEmpty() || !unused.isEmpty()) {
       blocks.add(new Block.Heading("Waived"));
     }
-    ids.forEach(
-        (waiver, same) ->
-            blocks.add(new Block.Paragraph(Tone.PLAIN, Prose.list(same) + ": " + waiver.reason())));
-    unused.forEach(
-        waiver ->
-            blocks.add(
-                new Block.Paragraph(
-                    Tone.WARNING, "The waiver " + waiver.findings() + " matches no finding.")));
+    ids.forEach((waiver, same) ->
+        blocks.add(new Block.Paragraph(Tone.PLAIN, Prose.list(same) + ": " + waiver.reason())));
+    unused.forEach(waiver ->
+        blocks.add(
+            new Block.Paragraph(
+                Tone.WARNING, "The waiver " + waiver.findings() + " matches no finding.")));
   }
 
   private String verdict(boolean withIds) {

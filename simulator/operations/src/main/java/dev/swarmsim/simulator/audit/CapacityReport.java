@@ -163,10 +163,9 @@ public record CapacityReport(
   private Block.Row row(WorkloadFit fit) {
     String after =
         fit.after()
-            .map(
-                worst ->
-                    count(worst.more())
-                        + (worst.more() == fit.more() ? "" : " without " + worst.loss()))
+            .map(worst ->
+                count(worst.more())
+                    + (worst.more() == fit.more() ? "" : " without " + worst.loss()))
             .orElse("no quorum");
     return new Block.Row(
         fit.fewest() < 0 ? Tone.WARNING : Tone.PLAIN,
@@ -212,10 +211,9 @@ public record CapacityReport(
             .put("moreFit", orNull(fit.more()))
             .put("limitedBy", fit.limit());
     fit.after()
-        .ifPresent(
-            worst ->
-                json.put("worstFailure", worst.loss())
-                    .put("moreFitAfterFailure", orNull(worst.more())));
+        .ifPresent(worst ->
+            json.put("worstFailure", worst.loss())
+                .put("moreFitAfterFailure", orNull(worst.more())));
     return json.build();
   }
 

@@ -74,10 +74,8 @@ final class FindingList {
       same.stream()
           .skip(1)
           .filter(one -> one.fix().isPresent())
-          .forEach(
-              one ->
-                  fixes.add(
-                      new Block.Folded("The fix of " + one.weakness().id(), details.of(one))));
+          .forEach(one ->
+              fixes.add(new Block.Folded("The fix of " + one.weakness().id(), details.of(one))));
       blocks.add(
           new Block.FindingCard(
               weakness.id(),
@@ -118,14 +116,13 @@ final class FindingList {
         List.of("severity", "rule", "concerns"),
         groups(Weakness::rule).stream()
             .map(same -> same.stream().map(ExaminedWeakness::weakness).toList())
-            .map(
-                same ->
-                    new Block.Row(
-                        same.getFirst().severity().tone(),
-                        List.of(
-                            Prose.word(same.getFirst().severity()),
-                            same.getFirst().rule().id(),
-                            Prose.list(same.stream().map(Weakness::subject).toList()))))
+            .map(same ->
+                new Block.Row(
+                    same.getFirst().severity().tone(),
+                    List.of(
+                        Prose.word(same.getFirst().severity()),
+                        same.getFirst().rule().id(),
+                        Prose.list(same.stream().map(Weakness::subject).toList()))))
             .toList());
   }
 
@@ -137,18 +134,17 @@ final class FindingList {
       same.stream()
           .skip(1)
           .map(ExaminedWeakness::weakness)
-          .forEach(
-              one ->
-                  blocks.add(
-                      new Block.Paragraph(
-                          one.severity().tone(),
-                          "Also "
-                              + one.id()
-                              + place(copy, one)
-                              + (one.rule().scope() == RuleScope.PLACE
-                                      || one.rule().scope() == RuleScope.GAP
-                                  ? "."
-                                  : ": " + one.text()))));
+          .forEach(one ->
+              blocks.add(
+                  new Block.Paragraph(
+                      one.severity().tone(),
+                      "Also "
+                          + one.id()
+                          + place(copy, one)
+                          + (one.rule().scope() == RuleScope.PLACE
+                                  || one.rule().scope() == RuleScope.GAP
+                              ? "."
+                              : ": " + one.text()))));
     }
   }
 

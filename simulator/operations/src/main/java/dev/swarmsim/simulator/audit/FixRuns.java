@@ -101,24 +101,21 @@ final class FixRuns {
     List<Weakness> added =
         remaining.stream().filter(other -> !knownIds.contains(other.id())).toList();
     var fixes = new LinkedHashMap<Weakness, ExaminedWeakness.Fix>();
-    remedies.forEach(
-        (weakness, remedy) -> {
-          Predicate<String> concerns =
-              name ->
-                  remedies.size() == 1
-                      || name.equals(weakness.subject())
-                      || remedy.changed().contains(name);
-          List<Weakness> own =
-              added.stream().filter(other -> concerns.test(other.subject())).toList();
-          if (run.hasQuorum()
-              && !rejected.contains(remedy)
-              && (remedy.isRecovery() || !remainingIds.contains(weakness.id()))
-              && own.stream().noneMatch(other -> other.rule().scope() == RuleScope.SUBJECT)) {
-            fixes.put(
-                weakness,
-                new ExaminedWeakness.Fix(remedy, true, effects(sideEffects, concerns, own)));
-          }
-        });
+    remedies.forEach((weakness, remedy) -> {
+      Predicate<String> concerns =
+          name ->
+              remedies.size() == 1
+                  || name.equals(weakness.subject())
+                  || remedy.changed().contains(name);
+      List<Weakness> own = added.stream().filter(other -> concerns.test(other.subject())).toList();
+      if (run.hasQuorum()
+          && !rejected.contains(remedy)
+          && (remedy.isRecovery() || !remainingIds.contains(weakness.id()))
+          && own.stream().noneMatch(other -> other.rule().scope() == RuleScope.SUBJECT)) {
+        fixes.put(
+            weakness, new ExaminedWeakness.Fix(remedy, true, effects(sideEffects, concerns, own)));
+      }
+    });
     Optional<Event> event = EventRuns.eventOf(fixes.keySet());
     if (event.isPresent()) {
       try {
@@ -141,12 +138,11 @@ final class FixRuns {
    */
   private static Set<String> damaged(Map<Weakness, Remedy> remedies, List<SideEffect> effects) {
     var left = new HashSet<>(effects);
-    remedies.forEach(
-        (weakness, remedy) -> {
-          if (remedy.type() == Remedy.Type.MIGRATION) {
-            left.remove(new SideEffect.Damage(weakness.subject(), HarmCause.NEW_STORAGE));
-          }
-        });
+    remedies.forEach((weakness, remedy) -> {
+      if (remedy.type() == Remedy.Type.MIGRATION) {
+        left.remove(new SideEffect.Damage(weakness.subject(), HarmCause.NEW_STORAGE));
+      }
+    });
     var subjects = new HashSet<String>();
     for (SideEffect effect : left) {
       if (effect instanceof SideEffect.Damage damage) {
@@ -165,9 +161,8 @@ final class FixRuns {
     var fixes = new HashMap<String, ExaminedWeakness.Fix>();
     var first = new LinkedHashMap<Weakness, Remedy>();
     var second = new LinkedHashMap<Weakness, Remedy>();
-    remedies.forEach(
-        (weakness, remedy) ->
-            (damaged.contains(weakness.subject()) ? first : second).put(weakness, remedy));
+    remedies.forEach((weakness, remedy) ->
+        (damaged.contains(weakness.subject()) ? first : second).put(weakness, remedy));
     if (!first.isEmpty()) {
       return attempt(second);
     } else if (remedies.size() > 1) {

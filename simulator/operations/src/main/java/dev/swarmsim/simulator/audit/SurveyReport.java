@@ -39,14 +39,11 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Accepted> accepte
     events(Survey.Method.PLAYED).ifPresent(text -> lines.add("Simulated: " + text + "."));
     events(Survey.Method.COMPUTED).ifPresent(text -> lines.add("Computed: " + text + "."));
     events(Survey.Method.SKIPPED)
-        .ifPresent(
-            text ->
-                lines.add(
-                    "Only the rules have examined "
-                        + text
-                        + (all
-                            ? ", which cannot be simulated here."
-                            : "; --all tries every event.")));
+        .ifPresent(text ->
+            lines.add(
+                "Only the rules have examined "
+                    + text
+                    + (all ? ", which cannot be simulated here." : "; --all tries every event.")));
     if (all) {
       accepted.forEach((id, one) -> lines.add(one.line(id)));
     } else if (withAccepted && !accepted.isEmpty()) {
@@ -97,11 +94,10 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Accepted> accepte
     outcomes.stream()
         .filter(one -> one.method() == method)
         .map(Survey.Outcome::event)
-        .forEach(
-            event ->
-                targets
-                    .computeIfAbsent(event.kind(), unused -> new TreeSet<>(NaturalOrder.INSTANCE))
-                    .add(event.target()));
+        .forEach(event ->
+            targets
+                .computeIfAbsent(event.kind(), unused -> new TreeSet<>(NaturalOrder.INSTANCE))
+                .add(event.target()));
     return targets.keySet().stream()
         .map(kind -> kind.of(Prose.list(targets.get(kind))))
         .reduce((first, next) -> first + "; " + next);
@@ -111,15 +107,13 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Accepted> accepte
     json.put(
         "events",
         outcomes.stream()
-            .map(
-                one ->
-                    new JsonObject()
-                        .put("event", Prose.word(one.event().kind()))
-                        .put("target", one.event().target())
-                        .put("method", Prose.word(one.method()))
-                        .put(
-                            "harms", one.harms().stream().map(harm -> harm.json().build()).toList())
-                        .build())
+            .map(one ->
+                new JsonObject()
+                    .put("event", Prose.word(one.event().kind()))
+                    .put("target", one.event().target())
+                    .put("method", Prose.word(one.method()))
+                    .put("harms", one.harms().stream().map(harm -> harm.json().build()).toList())
+                    .build())
             .toList());
     json.put("accepted", accepted.values().stream().map(one -> one.harm().json().build()).toList());
   }

@@ -218,10 +218,9 @@ public final class DataComparison {
   private static boolean mayBeUnused(Written ofImage) {
     return ofImage.table().program().hasHiddenArgs()
         || ofImage.table().entries().stream()
-            .anyMatch(
-                mount ->
-                    DataRoles.canKeepData(mount)
-                        && !MountedPaths.contains(mount.path(), ofImage.mount().path()));
+            .anyMatch(mount ->
+                DataRoles.canKeepData(mount)
+                    && !MountedPaths.contains(mount.path(), ofImage.mount().path()));
   }
 
   private void explainLasting(Written written, ReplicaMounts successor) {

@@ -47,10 +47,9 @@ public record DataImage(Pattern image, String server, String path, DataRole role
   /** Returns whether an image is a store, which is called by other programs and calls none. */
   public static boolean isStore(MountedPaths.Program program) {
     return of(program)
-        .filter(
-            known ->
-                known.mayRunServer(program)
-                    && (known.role == DataRole.DATABASE || known.role == DataRole.SNAPSHOT))
+        .filter(known ->
+            known.mayRunServer(program)
+                && (known.role == DataRole.DATABASE || known.role == DataRole.SNAPSHOT))
         .isPresent();
   }
 

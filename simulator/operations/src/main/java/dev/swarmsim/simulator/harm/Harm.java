@@ -182,12 +182,11 @@ public record Harm(Kind kind, Subject subject, String effect, Reason reason, Ext
    */
   public static List<Map<String, Object>> json(Runs<List<Harm>> runs) {
     return runs.grouped(harms -> harms, Harm::key).stream()
-        .map(
-            same ->
-                same.worst(Comparator.comparing(Harm::isCertain).thenComparingLong(Harm::weight))
-                    .json()
-                    .put("inRuns", same.results().size())
-                    .build())
+        .map(same ->
+            same.worst(Comparator.comparing(Harm::isCertain).thenComparingLong(Harm::weight))
+                .json()
+                .put("inRuns", same.results().size())
+                .build())
         .toList();
   }
 }

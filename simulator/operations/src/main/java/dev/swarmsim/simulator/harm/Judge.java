@@ -96,13 +96,12 @@ public final class Judge {
     } else if (control.before()) {
       control
           .meanwhile()
-          .ifPresent(
-              node ->
-                  add(
-                      Harm.Kind.QUORUM_GAP,
-                      subject,
-                      control.name() + " has no quorum while " + node + " is down",
-                      Harm.Reason.NONE));
+          .ifPresent(node ->
+              add(
+                  Harm.Kind.QUORUM_GAP,
+                  subject,
+                  control.name() + " has no quorum while " + node + " is down",
+                  Harm.Reason.NONE));
     }
   }
 
@@ -205,11 +204,10 @@ public final class Judge {
   private void routeGap(Observation.RouteGap gap) {
     boolean explained =
         harms.values().stream()
-            .anyMatch(
-                harm ->
-                    harm.is(Harm.Kind.GAP)
-                        && gap.behind().contains(harm.subject())
-                        && harm.extent().gapNanos() + ENDPOINT_DELAY_NANOS >= gap.nanos());
+            .anyMatch(harm ->
+                harm.is(Harm.Kind.GAP)
+                    && gap.behind().contains(harm.subject())
+                    && harm.extent().gapNanos() + ENDPOINT_DELAY_NANOS >= gap.nanos());
     if (!explained) {
       add(
           new Harm(

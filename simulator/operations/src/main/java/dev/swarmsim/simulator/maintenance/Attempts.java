@@ -25,14 +25,13 @@ public record Attempts(Runs<Attempt> runs) {
   String rating() {
     List<Runs<Assessment>> ratings = ratings();
     return ratings.stream()
-        .map(
-            same ->
-                same.results().getFirst().rating()
-                    + (same.isAll()
-                        ? ""
-                        : same.equals(ratings.getFirst())
-                            ? " " + same.share()
-                            : " in " + same.results().size()))
+        .map(same ->
+            same.results().getFirst().rating()
+                + (same.isAll()
+                    ? ""
+                    : same.equals(ratings.getFirst())
+                        ? " " + same.share()
+                        : " in " + same.results().size()))
         .collect(Collectors.joining(", "));
   }
 
@@ -65,17 +64,14 @@ public record Attempts(Runs<Attempt> runs) {
         .flatMap(attempt -> attempt.assessment().impacts().stream())
         .filter(impact -> !impact.stopped().isEmpty())
         .min(Comparator.comparingDouble(impact -> (double) impact.fewest() / impact.before()))
-        .map(
-            lowest ->
-                "stops %s%s; lowest: %s %s/%s"
-                    .formatted(
-                        stopped.getFirst().equals(stopped.getLast())
-                            ? ""
-                            : stopped.getFirst() + " to ",
-                        Prose.count(stopped.getLast(), unit),
-                        lowest.name(),
-                        lowest.fewest(),
-                        lowest.before()))
+        .map(lowest ->
+            "stops %s%s; lowest: %s %s/%s"
+                .formatted(
+                    stopped.getFirst().equals(stopped.getLast()) ? "" : stopped.getFirst() + " to ",
+                    Prose.count(stopped.getLast(), unit),
+                    lowest.name(),
+                    lowest.fewest(),
+                    lowest.before()))
         .orElse("stops no " + unit);
   }
 
@@ -97,12 +93,11 @@ public record Attempts(Runs<Attempt> runs) {
         .put(
             "steps",
             shown.assessment().commands().stream()
-                .map(
-                    command ->
-                        new JsonObject()
-                            .put("command", command.line())
-                            .put("comment", command.comment())
-                            .build())
+                .map(command ->
+                    new JsonObject()
+                        .put("command", command.line())
+                        .put("comment", command.comment())
+                        .build())
                 .toList())
         .put("seconds", Prose.seconds(shown.assessment().durationNanos()))
         .put(

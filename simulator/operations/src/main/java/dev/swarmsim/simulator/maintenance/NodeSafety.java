@@ -101,21 +101,20 @@ public final class NodeSafety {
     var ratings = new ArrayList<String>();
     var json = new ArrayList<Map<String, Object>>();
     var doubts = new ArrayList<String>();
-    attempts.forEach(
-        (operation, tried) -> {
-          Attempt shown = tried.worst();
-          ratings.add(operation + ": " + tried.rating());
-          json.add(tried.json("operation", operation, shown).build());
-          doubts.addAll(tried.doubts());
-          blocks.add(new Block.Heading(ratings.getLast()));
-          blocks.addAll(tried.findings());
-          blocks.add(new Block.Paragraph(Tone.PLAIN, tried.cost(before.words().unit())));
-          blocks.add(new Block.Commands(shown.assessment().commands()));
-          blocks.add(Pictures.chart(shown.assessment().impacts()));
-          if (tried.equals(worst)) {
-            blocks.add(shown.nodes().get());
-          }
-        });
+    attempts.forEach((operation, tried) -> {
+      Attempt shown = tried.worst();
+      ratings.add(operation + ": " + tried.rating());
+      json.add(tried.json("operation", operation, shown).build());
+      doubts.addAll(tried.doubts());
+      blocks.add(new Block.Heading(ratings.getLast()));
+      blocks.addAll(tried.findings());
+      blocks.add(new Block.Paragraph(Tone.PLAIN, tried.cost(before.words().unit())));
+      blocks.add(new Block.Commands(shown.assessment().commands()));
+      blocks.add(Pictures.chart(shown.assessment().impacts()));
+      if (tried.equals(worst)) {
+        blocks.add(shown.nodes().get());
+      }
+    });
     blocks.add(worst.runs().basis());
     if (sequences.stream().anyMatch(one -> one.size() > 1 && one.contains(Operation.REBOOT))) {
       blocks.add(

@@ -134,15 +134,14 @@ public final class ProcedureLog {
       waited(impact.name())
           .filter(any -> !harmed.contains(impact.name()))
           .map(Harm.Reason::text)
-          .ifPresent(
-              text ->
-                  findings.add(
-                      new Finding(
-                          "drop " + impact.key(),
-                          Tone.WARNING,
-                          "%s drops to %s/%s meanwhile: %s"
-                              .formatted(impact.name(), impact.fewest(), impact.before(), text),
-                          -impact.fewest())));
+          .ifPresent(text ->
+              findings.add(
+                  new Finding(
+                      "drop " + impact.key(),
+                      Tone.WARNING,
+                      "%s drops to %s/%s meanwhile: %s"
+                          .formatted(impact.name(), impact.fewest(), impact.before(), text),
+                      -impact.fewest())));
     }
     var assessment =
         new Assessment(

@@ -92,11 +92,10 @@ public final class RebootOrder {
                 .put(
                     "order",
                     turns.entrySet().stream()
-                        .map(
-                            turn ->
-                                turn.getValue()
-                                    .json("node", turn.getKey(), shown(turn.getValue()))
-                                    .build())
+                        .map(turn ->
+                            turn.getValue()
+                                .json("node", turn.getKey(), shown(turn.getValue()))
+                                .build())
                         .toList())
                 .put("skipped", skipped)
                 .put("runCount", all.total())
@@ -170,38 +169,33 @@ public final class RebootOrder {
       return blocks;
     }
     var rows = new ArrayList<Block.Row>();
-    turns.forEach(
-        (name, turn) ->
-            rows.add(
-                new Block.Row(
-                    turn.tone(),
-                    List.of(
-                        (rows.size() + 1) + ". " + name,
-                        turn.rating(),
-                        turn.runs()
-                            .duration(attempt -> attempt.assessment().durationNanos())
-                            .replace("about ", ""),
-                        turn.cost(unit)))));
+    turns.forEach((name, turn) ->
+        rows.add(
+            new Block.Row(
+                turn.tone(),
+                List.of(
+                    (rows.size() + 1) + ". " + name,
+                    turn.rating(),
+                    turn.runs()
+                        .duration(attempt -> attempt.assessment().durationNanos())
+                        .replace("about ", ""),
+                    turn.cost(unit)))));
     blocks.add(new Block.Table(List.of("node", "rating", "takes", unit + "s"), rows));
-    turns.forEach(
-        (name, turn) ->
-            turn.findings()
-                .forEach(
-                    finding ->
-                        blocks.add(
-                            new Block.Paragraph(finding.tone(), name + ": " + finding.text()))));
+    turns.forEach((name, turn) ->
+        turn.findings()
+            .forEach(finding ->
+                blocks.add(new Block.Paragraph(finding.tone(), name + ": " + finding.text()))));
     blocks.add(new Block.Heading("Steps, one at a time"));
     List<String> varying =
         turns.keySet().stream()
-            .filter(
-                name ->
-                    turns
-                            .get(name)
-                            .runs()
-                            .grouped(
-                                attempt -> List.of(attempt.assessment().commands()), steps -> steps)
-                            .size()
-                        > 1)
+            .filter(name ->
+                turns
+                        .get(name)
+                        .runs()
+                        .grouped(
+                            attempt -> List.of(attempt.assessment().commands()), steps -> steps)
+                        .size()
+                    > 1)
             .toList();
     if (!varying.isEmpty()) {
       blocks.add(
@@ -224,26 +218,20 @@ public final class RebootOrder {
   private static <N> String verdict(Map<String, Attempts> turns, Runs<List<Turn<N>>> all) {
     List<String> unsafe =
         turns.keySet().stream()
-            .flatMap(
-                name ->
-                    turns
-                        .get(name)
-                        .runs()
-                        .having(
-                            attempt ->
-                                Optional.of(attempt)
-                                    .filter(one -> one.assessment().tone() == Tone.BAD))
-                        .map(bad -> bad.isAll() ? name : name + " (" + bad.share() + ")")
-                        .stream())
+            .flatMap(name ->
+                turns
+                    .get(name)
+                    .runs()
+                    .having(attempt ->
+                        Optional.of(attempt).filter(one -> one.assessment().tone() == Tone.BAD))
+                    .map(bad -> bad.isAll() ? name : name + " (" + bad.share() + ")")
+                    .stream())
             .toList();
     return "Rebooting %s takes %s (start times assumed). %s"
         .formatted(
             Prose.count(turns.size(), "node"),
-            all.duration(
-                run ->
-                    run.stream()
-                        .mapToLong(turn -> turn.attempt().assessment().durationNanos())
-                        .sum()),
+            all.duration(run ->
+                run.stream().mapToLong(turn -> turn.attempt().assessment().durationNanos()).sum()),
             unsafe.isEmpty()
                 ? (turns.values().stream().allMatch(turn -> turn.doubts().isEmpty())
                     ? "No service has a gap, and the quorum holds."

@@ -92,11 +92,10 @@ public final class OutageScenario {
     zeroNanos = outage.causes.getFirst().nanos() / SECOND * SECOND - LEAD_NANOS;
     ScenarioSpec draft = draft();
     ScenarioWriter.problem(draft, Orchestrators.parser())
-        .ifPresent(
-            problem -> {
-              throw new ImportException(
-                  "these events give no valid scenario: " + Prose.oneLine(problem));
-            });
+        .ifPresent(problem -> {
+          throw new ImportException(
+              "these events give no valid scenario: " + Prose.oneLine(problem));
+        });
     ScenarioSpec scenario = new OutageTrials(notes::add, cancelled).best(draft);
     comments.putIfAbsent(
         scenario.steps().getFirst(),
@@ -274,11 +273,9 @@ public final class OutageScenario {
     for (OutageTimeline.Consequence effect : outage.effects) {
       names
           .condition(effect.condition())
-          .ifPresent(
-              that ->
-                  effects.add(
-                      new SeenEffect(
-                          timeOf(effect.nanos()), SeenEffect.USUAL_WITHIN_NANOS, that, 0)));
+          .ifPresent(that ->
+              effects.add(
+                  new SeenEffect(timeOf(effect.nanos()), SeenEffect.USUAL_WITHIN_NANOS, that, 0)));
     }
     if (effects.size() < outage.effects.size()) {
       notes.add(

@@ -35,12 +35,10 @@ public final class ChangeText {
       Rollout rollout = same.worst(Rollout.BY_HARM);
       wording
           .course(same, change.operation())
-          .ifPresent(
-              text ->
-                  effects.add(
-                      new Block.Paragraph(
-                          rollout.isInterrupted() ? Tone.WARNING : Tone.PLAIN,
-                          same.qualify(text))));
+          .ifPresent(text ->
+              effects.add(
+                  new Block.Paragraph(
+                      rollout.isInterrupted() ? Tone.WARNING : Tone.PLAIN, same.qualify(text))));
       if (rollout.ending() != Rollout.Ending.CONVERGED) {
         effects.add(
             new Block.Paragraph(
@@ -54,12 +52,11 @@ public final class ChangeText {
     wording.remarks(runs).forEach(text -> effects.add(new Block.Paragraph(Tone.PLAIN, text)));
     forecast
         .withoutNewImage(change)
-        .ifPresent(
-            rollout ->
-                effects.add(
-                    new Block.Paragraph(
-                        Tone.WARNING,
-                        "if the image cannot be pulled, " + wording.withoutImage(rollout))));
+        .ifPresent(rollout ->
+            effects.add(
+                new Block.Paragraph(
+                    Tone.WARNING,
+                    "if the image cannot be pulled, " + wording.withoutImage(rollout))));
     return effects;
   }
 

@@ -129,11 +129,10 @@ public final class Forecast {
     return runs.results().stream()
         .flatMap(plan -> plan.unchanged().stream())
         .distinct()
-        .filter(
-            name ->
-                changes.stream()
-                    .map(same -> same.results().getFirst().key())
-                    .noneMatch(List.of(worst.wording().terms().workload(), name)::equals))
+        .filter(name ->
+            changes.stream()
+                .map(same -> same.results().getFirst().key())
+                .noneMatch(List.of(worst.wording().terms().workload(), name)::equals))
         .toList();
   }
 
@@ -170,9 +169,8 @@ public final class Forecast {
         .filter(other -> !change.untried().isEmpty() && other.key().equals(change.key()))
         .flatMap(other -> other.rollout().stream())
         .filter(rollout -> rollout.reason().is(HarmCause.IMAGE))
-        .filter(
-            rollout ->
-                change.rollout().map(Rollout::reason).filter(rollout.reason()::equals).isEmpty())
+        .filter(rollout ->
+            change.rollout().map(Rollout::reason).filter(rollout.reason()::equals).isEmpty())
         .findFirst();
   }
 

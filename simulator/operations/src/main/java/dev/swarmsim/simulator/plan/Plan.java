@@ -34,17 +34,15 @@ public record Plan(
   static final Comparator<Plan> BY_HARM =
       Comparator.comparing((Plan plan) -> !plan.errors().isEmpty())
           .thenComparing(Plan::isBlocked)
-          .thenComparing(
-              plan ->
-                  plan.rollouts().stream()
-                      .map(Rollout::ending)
-                      .max(Comparator.naturalOrder())
-                      .orElse(Rollout.Ending.CONVERGED))
-          .thenComparingInt(
-              plan ->
-                  plan.rollouts().stream()
-                      .mapToInt(rollout -> rollout.impact().before() - rollout.impact().fewest())
-                      .sum())
+          .thenComparing(plan ->
+              plan.rollouts().stream()
+                  .map(Rollout::ending)
+                  .max(Comparator.naturalOrder())
+                  .orElse(Rollout.Ending.CONVERGED))
+          .thenComparingInt(plan ->
+              plan.rollouts().stream()
+                  .mapToInt(rollout -> rollout.impact().before() - rollout.impact().fewest())
+                  .sum())
           .thenComparingInt(plan -> plan.changes().size());
 
   /** Returns the rollouts of all affected workloads. */
@@ -60,9 +58,8 @@ public record Plan(
     List<Harm> remaining = assumptions.remaining(harms, Threshold.PLAN, List.of());
     List<String> open =
         doubts.stream()
-            .filter(
-                doubt ->
-                    !Harm.doubts(harms).contains(doubt) || Harm.doubts(remaining).contains(doubt))
+            .filter(doubt ->
+                !Harm.doubts(harms).contains(doubt) || Harm.doubts(remaining).contains(doubt))
             .toList();
     return new Plan(
         changes, errors, warnings, unchanged, remaining, assumptions.open(open), wording, run);
@@ -87,32 +84,30 @@ public record Plan(
   List<Harm> furtherHarms() {
     Set<String> shown =
         changes.stream()
-            .filter(
-                change ->
-                    change
-                        .rollout()
-                        .filter(one -> one.ending() != Rollout.Ending.CONVERGED)
-                        .isPresent())
+            .filter(change ->
+                change
+                    .rollout()
+                    .filter(one -> one.ending() != Rollout.Ending.CONVERGED)
+                    .isPresent())
             .map(change -> change.kind().toLowerCase(Locale.ROOT) + " " + change.name())
             .collect(Collectors.toSet());
     return harms.stream()
-        .filter(
-            harm ->
-                switch (harm.kind()) {
-                  case GAP -> harm.reason().is(HarmCause.ENDPOINTS);
-                  case QUORUM -> errors.isEmpty();
-                  case REPLICAS, PROGRESS ->
-                      !shown.contains(harm.subject().kind() + " " + harm.subject().name());
-                  case DATA_DELETED,
-                      DATA_LOST,
-                      DATA_SHARED,
-                      DATA_LEFT,
-                      DATA_DISCARDED,
-                      ROUTE,
-                      REPLACEMENT,
-                      QUORUM_GAP ->
-                      true;
-                })
+        .filter(harm ->
+            switch (harm.kind()) {
+              case GAP -> harm.reason().is(HarmCause.ENDPOINTS);
+              case QUORUM -> errors.isEmpty();
+              case REPLICAS, PROGRESS ->
+                  !shown.contains(harm.subject().kind() + " " + harm.subject().name());
+              case DATA_DELETED,
+                  DATA_LOST,
+                  DATA_SHARED,
+                  DATA_LEFT,
+                  DATA_DISCARDED,
+                  ROUTE,
+                  REPLACEMENT,
+                  QUORUM_GAP ->
+                  true;
+            })
         .toList();
   }
 }

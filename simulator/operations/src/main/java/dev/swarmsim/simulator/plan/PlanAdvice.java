@@ -37,26 +37,23 @@ public final class PlanAdvice {
     blocks.addAll(
         forecast
             .runs()
-            .findings(
-                one ->
-                    one.furtherHarms().stream()
-                        .map(harm -> Threshold.PLAN.finding(harm, harm.text()))
-                        .toList()));
+            .findings(one ->
+                one.furtherHarms().stream()
+                    .map(harm -> Threshold.PLAN.finding(harm, harm.text()))
+                    .toList()));
     blocks.addAll(wording.remarks(forecast, json));
     for (Runs<String> same : forecast.errors()) {
       same.results()
           .getFirst()
           .lines()
-          .forEach(
-              line ->
-                  blocks.add(
-                      new Block.Paragraph(Tone.BAD, same.qualify(terms.client() + ": " + line))));
+          .forEach(line ->
+              blocks.add(
+                  new Block.Paragraph(Tone.BAD, same.qualify(terms.client() + ": " + line))));
     }
     plan.warnings().stream()
         .limit(terms.maxWarnings())
-        .forEach(
-            text ->
-                blocks.add(new Block.Paragraph(Tone.WARNING, terms.client() + " warns: " + text)));
+        .forEach(text ->
+            blocks.add(new Block.Paragraph(Tone.WARNING, terms.client() + " warns: " + text)));
     int more = plan.warnings().size() - terms.maxWarnings();
     if (more > 0) {
       blocks.add(
@@ -109,13 +106,12 @@ public final class PlanAdvice {
                     Prose.capitalized(plan.run().orchestrator().words().unit()),
                     Prose.count(rescheduled, "unchanged " + terms.workload())))
         + rejected
-            .map(
-                some ->
-                    " "
-                        + terms.server()
-                        + " deploys in random order, and would fail "
-                        + some.share()
-                        + ".")
+            .map(some ->
+                " "
+                    + terms.server()
+                    + " deploys in random order, and would fail "
+                    + some.share()
+                    + ".")
             .orElse("");
   }
 
@@ -145,14 +141,13 @@ public final class PlanAdvice {
                       .stream()
                       .toList(),
               Rollout::ending)
-          .forEach(
-              same ->
-                  problems.add(
-                      withShare(
-                          shown.name()
-                              + ": "
-                              + ChangeText.ending(same.worst(Rollout.BY_HARM), forecast),
-                          same)));
+          .forEach(same ->
+              problems.add(
+                  withShare(
+                      shown.name()
+                          + ": "
+                          + ChangeText.ending(same.worst(Rollout.BY_HARM), forecast),
+                      same)));
     }
     addList(sentences, "Interrupted: ", interrupted);
     addList(sentences, "", problems);

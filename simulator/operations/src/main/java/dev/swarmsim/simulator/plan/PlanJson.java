@@ -26,12 +26,11 @@ final class PlanJson {
             .put(
                 "errors",
                 forecast.errors().stream()
-                    .map(
-                        same ->
-                            new JsonObject()
-                                .put("error", same.results().getFirst())
-                                .put("inRuns", same.results().size())
-                                .build())
+                    .map(same ->
+                        new JsonObject()
+                            .put("error", same.results().getFirst())
+                            .put("inRuns", same.results().size())
+                            .build())
                     .toList())
             .put("warnings", plan.warnings())
             .put("harms", Harm.json(forecast.runs().map(Plan::harms)))
@@ -94,9 +93,8 @@ final class PlanJson {
   private static Map<String, Object> rollouts(Runs<Rollout> runs) {
     var endings = new JsonObject();
     runs.grouped(List::of, Rollout::ending)
-        .forEach(
-            same ->
-                endings.put(Prose.word(same.results().getFirst().ending()), same.results().size()));
+        .forEach(same ->
+            endings.put(Prose.word(same.results().getFirst().ending()), same.results().size()));
     return runs.worst(Rollout.BY_HARM)
         .json()
         .put("endings", endings.build())

@@ -56,16 +56,14 @@ public record RecoveryWay(
     blocks.add(new Block.Heading(heading));
     blocks.add(new Block.Commands(instructions().commands()));
     where(true)
-        .ifPresent(
-            good ->
-                blocks.add(
-                    new Block.Paragraph(Tone.GOOD, good.qualify(quorum(instructions().after())))));
+        .ifPresent(good ->
+            blocks.add(
+                new Block.Paragraph(Tone.GOOD, good.qualify(quorum(instructions().after())))));
     where(false)
-        .ifPresent(
-            bad ->
-                blocks.add(
-                    new Block.Paragraph(
-                        Tone.BAD, bad.qualify("This does not work in the simulation."))));
+        .ifPresent(bad ->
+            blocks.add(
+                new Block.Paragraph(
+                    Tone.BAD, bad.qualify("This does not work in the simulation."))));
     blocks.addAll(losses());
     if (losses().isEmpty() && works()) {
       blocks.add(new Block.Paragraph(Tone.GOOD, unharmed));
@@ -104,12 +102,11 @@ public record RecoveryWay(
         .put(
             "steps",
             instructions().commands().stream()
-                .map(
-                    step ->
-                        new JsonObject()
-                            .put("command", step.line())
-                            .put("comment", step.comment())
-                            .build())
+                .map(step ->
+                    new JsonObject()
+                        .put("command", step.line())
+                        .put("comment", step.comment())
+                        .build())
                 .toList())
         .put("losses", losses().stream().map(Block.Paragraph::text).toList())
         .put("managersAfter", managers(instructions().after()))

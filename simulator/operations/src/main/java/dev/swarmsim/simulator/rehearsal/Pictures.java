@@ -25,9 +25,8 @@ public final class Pictures {
         impacts.stream()
             .filter(impact -> impact.levels().size() > 1)
             .sorted(Comparator.comparing(impact -> !impact.hasGap()))
-            .map(
-                impact ->
-                    new Block.Series(impact.name(), impact.levels(), doneNanos.applyAsLong(impact)))
+            .map(impact ->
+                new Block.Series(impact.name(), impact.levels(), doneNanos.applyAsLong(impact)))
             .toList());
   }
 }

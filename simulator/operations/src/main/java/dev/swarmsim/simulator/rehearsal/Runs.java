@@ -118,19 +118,16 @@ public record Runs<T>(List<T> results, int total) {
   /** Returns each finding once, in its worst form and with the share of the runs that had it. */
   public List<Block.Paragraph> findings(Function<T, List<Finding>> ofRun) {
     return grouped(ofRun, Finding::key).stream()
-        .map(
-            same -> {
-              Finding worst =
-                  same.worst(
-                      Comparator.comparing(Finding::tone).thenComparingLong(Finding::weight));
-              boolean varies =
-                  same.results.stream().anyMatch(one -> !one.text().equals(worst.text()));
-              return new Block.Paragraph(
-                  worst.tone(),
-                  varies
-                      ? (same.isAll() ? "" : same.share() + ", ") + "at worst: " + worst.text()
-                      : same.qualify(worst.text()));
-            })
+        .map(same -> {
+          Finding worst =
+              same.worst(Comparator.comparing(Finding::tone).thenComparingLong(Finding::weight));
+          boolean varies = same.results.stream().anyMatch(one -> !one.text().equals(worst.text()));
+          return new Block.Paragraph(
+              worst.tone(),
+              varies
+                  ? (same.isAll() ? "" : same.share() + ", ") + "at worst: " + worst.text()
+                  : same.qualify(worst.text()));
+        })
         .toList();
   }
 

@@ -99,14 +99,13 @@ public interface ServiceImpact {
   /** Returns the JSON of each service that any run affects: its worst run, and the ranges. */
   static <I extends ServiceImpact> List<Map<String, Object>> json(Runs<List<I>> runs) {
     return runs.grouped(impacts -> impacts, ServiceImpact::key).stream()
-        .map(
-            same -> {
-              var json = new JsonObject();
-              same.worst(BY_HARM).json().forEach(json::put);
-              return json.put("inRuns", same.results().size())
-                  .put("range", ranges(same).build())
-                  .build();
-            })
+        .map(same -> {
+          var json = new JsonObject();
+          same.worst(BY_HARM).json().forEach(json::put);
+          return json.put("inRuns", same.results().size())
+              .put("range", ranges(same).build())
+              .build();
+        })
         .toList();
   }
 

@@ -441,19 +441,15 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
   /** Returns the line and error of the first command of the opened scenario that failed. */
   public final Optional<String> failedSetup() {
     return base.steps().stream()
-        .filter(
-            step ->
-                !step.mayFail()
-                    && step.action() instanceof Action.Command typed
-                    && typed.refused().isEmpty()
-                    && typed.exit().isEmpty())
-        .flatMap(
-            step ->
-                Stream.ofNullable(endsByStart.get(step.atNanos()))
-                    .filter(end -> end.exitCode() != 0)
-                    .map(
-                        end ->
-                            "line " + step.line() + ": " + end.output().strip().replace('\n', ' ')))
+        .filter(step ->
+            !step.mayFail()
+                && step.action() instanceof Action.Command typed
+                && typed.refused().isEmpty()
+                && typed.exit().isEmpty())
+        .flatMap(step ->
+            Stream.ofNullable(endsByStart.get(step.atNanos()))
+                .filter(end -> end.exitCode() != 0)
+                .map(end -> "line " + step.line() + ": " + end.output().strip().replace('\n', ' ')))
         .findFirst();
   }
 

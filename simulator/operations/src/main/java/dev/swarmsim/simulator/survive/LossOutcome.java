@@ -47,15 +47,14 @@ public record LossOutcome(
   /** Returns the services that run fewer tasks than before, by name. */
   public List<Shortage> shortages() {
     return of(Harm.Kind.REPLICAS)
-        .map(
-            harm ->
-                new Shortage(
-                    harm.subject().name(),
-                    harm.extent().ready(),
-                    harm.extent().desired(),
-                    harm.reason().cause(),
-                    harm.reason().text(),
-                    harm.isCertain()))
+        .map(harm ->
+            new Shortage(
+                harm.subject().name(),
+                harm.extent().ready(),
+                harm.extent().desired(),
+                harm.reason().cause(),
+                harm.reason().text(),
+                harm.isCertain()))
         .toList();
   }
 
@@ -80,9 +79,8 @@ public record LossOutcome(
   /** Returns the lasting harms besides the quorum and the shortages. */
   public List<Harm> others() {
     return harms.stream()
-        .filter(
-            harm ->
-                Threshold.SURVIVE.counts(harm) && !harm.is(Harm.Kind.QUORUM, Harm.Kind.REPLICAS))
+        .filter(harm ->
+            Threshold.SURVIVE.counts(harm) && !harm.is(Harm.Kind.QUORUM, Harm.Kind.REPLICAS))
         .toList();
   }
 
@@ -110,15 +108,13 @@ public record LossOutcome(
   public static final Comparator<LossOutcome> BY_HARM =
       Comparator.comparing((LossOutcome outcome) -> !outcome.quorum())
           .thenComparing(LossOutcome::isHarmful)
-          .thenComparingLong(
-              outcome ->
-                  outcome.of(Harm.Kind.REPLICAS).filter(one -> one.extent().ready() == 0).count())
-          .thenComparingInt(
-              outcome ->
-                  outcome
-                      .of(Harm.Kind.REPLICAS)
-                      .mapToInt(one -> one.extent().desired() - one.extent().ready())
-                      .sum())
+          .thenComparingLong(outcome ->
+              outcome.of(Harm.Kind.REPLICAS).filter(one -> one.extent().ready() == 0).count())
+          .thenComparingInt(outcome ->
+              outcome
+                  .of(Harm.Kind.REPLICAS)
+                  .mapToInt(one -> one.extent().desired() - one.extent().ready())
+                  .sum())
           .thenComparingInt(outcome -> outcome.others().size())
           .thenComparingLong(outcome -> outcome.of(Harm.Kind.DATA_LEFT).count())
           .thenComparingLong(outcome -> outcome.of(Harm.Kind.GAP).count())
@@ -175,11 +171,10 @@ public record LossOutcome(
     }
     withoutData().forEach(name -> warnings.add(name + " moves without its volume"));
     gapNanos()
-        .forEach(
-            (name, nanos) -> {
-              String time = withTimes && nanos > 0 ? " for about " + Prose.duration(nanos) : "";
-              warnings.add(name + " is interrupted" + time);
-            });
+        .forEach((name, nanos) -> {
+          String time = withTimes && nanos > 0 ? " for about " + Prose.duration(nanos) : "";
+          warnings.add(name + " is interrupted" + time);
+        });
     return warnings;
   }
 

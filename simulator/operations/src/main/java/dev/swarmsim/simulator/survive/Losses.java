@@ -95,13 +95,12 @@ public final class Losses {
     return groups.stream()
         .filter(group -> group.name().equals(part))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new RehearsalException(
-                    "no live node has "
-                        + part
-                        + "; there are "
-                        + Prose.list(groups.stream().map(Loss::name).toList())));
+        .orElseThrow(() ->
+            new RehearsalException(
+                "no live node has "
+                    + part
+                    + "; there are "
+                    + Prose.list(groups.stream().map(Loss::name).toList())));
   }
 
   /** Returns the labels that live nodes have. */

@@ -62,11 +62,9 @@ public final class SurvivalAdvice<N> {
           .getFirst()
           .outcome()
           .shortages()
-          .forEach(
-              shortage ->
-                  blocks.add(
-                      new Block.Paragraph(
-                          Tone.PLAIN, shortage.brief() + ": " + shortage.reason())));
+          .forEach(shortage ->
+              blocks.add(
+                  new Block.Paragraph(Tone.PLAIN, shortage.brief() + ": " + shortage.reason())));
     }
     if (!weak.isEmpty()) {
       blocks.add(new Block.Heading("Weak points"));
@@ -307,25 +305,23 @@ public final class SurvivalAdvice<N> {
     }
     outcome
         .fullest()
-        .ifPresent(
-            fill ->
-                json.put(
-                    "fullest",
-                    new JsonObject()
-                        .put("node", fill.node())
-                        .put("percent", fill.percent())
-                        .put("resource", fill.resource())
-                        .put("tasks", fill.tasks())
-                        .build()));
+        .ifPresent(fill ->
+            json.put(
+                "fullest",
+                new JsonObject()
+                    .put("node", fill.node())
+                    .put("percent", fill.percent())
+                    .put("resource", fill.resource())
+                    .put("tasks", fill.tasks())
+                    .build()));
     one.run()
-        .ifPresent(
-            run ->
-                json.put(
-                    "run",
-                    new JsonObject()
-                        .put("agrees", run.agrees())
-                        .put("healthyNodesMarkedDown", run.bystanders())
-                        .build()));
+        .ifPresent(run ->
+            json.put(
+                "run",
+                new JsonObject()
+                    .put("agrees", run.agrees())
+                    .put("healthyNodesMarkedDown", run.bystanders())
+                    .build()));
     return json.build();
   }
 

@@ -74,10 +74,8 @@ final class WeakPoints {
                       .computeIfAbsent(shortage.reason(), reason -> new ArrayList<>())
                       .add(shortage.brief()));
     }
-    byReason.forEach(
-        (reason, names) ->
-            sentences.add(
-                "losing %s leaves %s: %s".formatted(loss.name(), Prose.list(names), reason)));
+    byReason.forEach((reason, names) ->
+        sentences.add("losing %s leaves %s: %s".formatted(loss.name(), Prose.list(names), reason)));
     return sentences;
   }
 }

@@ -39,24 +39,23 @@ class CommandsAgreeTest {
     var random = new SplittableRandom(seed);
     String[] services =
         IntStream.range(0, 4)
-            .mapToObj(
-                i ->
-                    "service create -d --name app%s %s --reserve-memory %s %s app"
-                        .formatted(
-                            i,
-                            TestSwarms.pick(
-                                random,
-                                "--replicas 1",
-                                "--replicas 2",
-                                "--replicas 4 --replicas-max-per-node 1",
-                                "--mode global"),
-                            TestSwarms.pick(random, "64m", "1g", "3g"),
-                            TestSwarms.pick(
-                                random,
-                                "",
-                                "--constraint node.labels.zone==b",
-                                "--restart-condition none",
-                                "--mount src=data,dst=/d")))
+            .mapToObj(i ->
+                "service create -d --name app%s %s --reserve-memory %s %s app"
+                    .formatted(
+                        i,
+                        TestSwarms.pick(
+                            random,
+                            "--replicas 1",
+                            "--replicas 2",
+                            "--replicas 4 --replicas-max-per-node 1",
+                            "--mode global"),
+                        TestSwarms.pick(random, "64m", "1g", "3g"),
+                        TestSwarms.pick(
+                            random,
+                            "",
+                            "--constraint node.labels.zone==b",
+                            "--restart-condition none",
+                            "--mount src=data,dst=/d")))
             .toArray(String[]::new);
     assertAgreement(
         new SwarmAdvisor(),
@@ -143,11 +142,10 @@ class CommandsAgreeTest {
         // of them is harmed. A replica also joins its twin's volume if a tie has filled the other
         // node.
         if (Stream.concat(run.outcome().harms().stream(), run.expected().harms().stream())
-            .noneMatch(
-                harm ->
-                    harm.lacksRoom()
-                        || harm.text().contains("pod affinity")
-                        || (harm.kind() == Harm.Kind.DATA_SHARED && isCrowded(run)))) {
+            .noneMatch(harm ->
+                harm.lacksRoom()
+                    || harm.text().contains("pod affinity")
+                    || (harm.kind() == Harm.Kind.DATA_SHARED && isCrowded(run)))) {
           assertEquals(
               harms(event),
               run.expected().harms().stream().map(Harm::key).toList(),

@@ -71,11 +71,10 @@ final class Replays {
   static List<String> steps(String scenario) {
     return parse(scenario).steps().stream()
         .filter(step -> !(step.action() instanceof Action.Shuffle))
-        .map(
-            step ->
-                step.action() instanceof Action.Command command
-                    ? command.command()
-                    : ScenarioWriter.untimed(step).replaceAll("[{}]|, for: \\w+", ""))
+        .map(step ->
+            step.action() instanceof Action.Command command
+                ? command.command()
+                : ScenarioWriter.untimed(step).replaceAll("[{}]|, for: \\w+", ""))
         .map(text -> text.replaceFirst(" --ignore.*", ""))
         .toList();
   }

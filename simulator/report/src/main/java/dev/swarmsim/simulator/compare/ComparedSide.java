@@ -259,12 +259,11 @@ final class ComparedSide implements DiagramRows.StateListener {
   }
 
   private void flush() {
-    current.forEach(
-        (subject, text) -> {
-          if (!text.equals(said.put(subject, text))) {
-            add(new ComparisonRow(nowNanos, side, text, 1));
-          }
-        });
+    current.forEach((subject, text) -> {
+      if (!text.equals(said.put(subject, text))) {
+        add(new ComparisonRow(nowNanos, side, text, 1));
+      }
+    });
     current.clear();
   }
 

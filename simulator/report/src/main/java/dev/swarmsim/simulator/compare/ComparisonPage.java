@@ -56,10 +56,9 @@ public record ComparisonPage(
     return comparison
         .summary()
         .map(summary -> paragraph(summary.sentence()))
-        .orElseGet(
-            () ->
-                paragraph("No figures to compare, because the two sides had different faults:")
-                    + list(comparison.missed()));
+        .orElseGet(() ->
+            paragraph("No figures to compare, because the two sides had different faults:")
+                + list(comparison.missed()));
   }
 
   private String differences() {

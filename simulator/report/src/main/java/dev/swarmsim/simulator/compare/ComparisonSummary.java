@@ -68,15 +68,13 @@ public record ComparisonSummary(Outages swarm, Outages kubernetes) {
     long max =
         pair.stream().flatMap(Optional::stream).mapToLong(Outages.Figure::amount).max().orElse(0);
     return pair.stream()
-        .map(
-            one ->
-                one.map(
-                        figure ->
-                            new Bar(
-                                measure.text(figure.amount()),
-                                figure.amount() / (double) Math.max(1, max),
-                                figure.open()))
-                    .orElse(new Bar("no published port is served", 0, false)))
+        .map(one ->
+            one.map(figure ->
+                    new Bar(
+                        measure.text(figure.amount()),
+                        figure.amount() / (double) Math.max(1, max),
+                        figure.open()))
+                .orElse(new Bar("no published port is served", 0, false)))
         .toList();
   }
 
@@ -97,16 +95,14 @@ public record ComparisonSummary(Outages swarm, Outages kubernetes) {
     return measure
         .figure
         .apply(swarm)
-        .flatMap(
-            one ->
-                measure
-                    .figure
-                    .apply(kubernetes)
-                    .map(
-                        other ->
-                            one.amount() > other.amount()
-                                ? new Gap(measure, SWARM, one, KUBERNETES, other)
-                                : new Gap(measure, KUBERNETES, other, SWARM, one)));
+        .flatMap(one ->
+            measure
+                .figure
+                .apply(kubernetes)
+                .map(other ->
+                    one.amount() > other.amount()
+                        ? new Gap(measure, SWARM, one, KUBERNETES, other)
+                        : new Gap(measure, KUBERNETES, other, SWARM, one)));
   }
 
   /** The two figures of a measure, the larger one first. */
@@ -161,14 +157,11 @@ public record ComparisonSummary(Outages swarm, Outages kubernetes) {
         .put(
             "rows",
             Stream.of(Measure.values())
-                .map(
-                    measure ->
-                        new JsonObject()
-                            .put("label", measure.label)
-                            .put(
-                                "bars",
-                                bars(measure).stream().map(ComparisonSummary::json).toList())
-                            .build())
+                .map(measure ->
+                    new JsonObject()
+                        .put("label", measure.label)
+                        .put("bars", bars(measure).stream().map(ComparisonSummary::json).toList())
+                        .build())
                 .toList())
         .put("sentence", sentence())
         .build();

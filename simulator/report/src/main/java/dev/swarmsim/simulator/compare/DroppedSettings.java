@@ -61,10 +61,9 @@ final class DroppedSettings {
     add(ports.stream().anyMatch(port -> !port.getName().isEmpty()), "the names of ports");
     add(
         ports.stream()
-            .anyMatch(
-                port ->
-                    port.getPublishMode() == PortConfig.PublishMode.HOST
-                        && port.getPublishedPort() == 0),
+            .anyMatch(port ->
+                port.getPublishMode() == PortConfig.PublishMode.HOST
+                    && port.getPublishedPort() == 0),
         "random ports in host mode");
     add(!container.getHostname().isEmpty(), "the host name");
     add(container.getHostsCount() > 0, "extra hosts");

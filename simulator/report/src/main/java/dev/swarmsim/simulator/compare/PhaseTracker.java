@@ -224,10 +224,9 @@ final class PhaseTracker {
         cluster.objects().ownedBy(ApiKind.REPLICA_SET, deployment.uid()).stream()
             .flatMap(set -> cluster.objects().ownedBy(ApiKind.POD, set.uid()).stream())
             .flatMap(pod -> PodState.of(pod).stream())
-            .anyMatch(
-                state ->
-                    state.word() == PodState.Word.WAITING
-                        || (state.word() == PodState.Word.PENDING && state.isNotable()));
+            .anyMatch(state ->
+                state.word() == PodState.Word.WAITING
+                    || (state.word() == PodState.Word.PENDING && state.isNotable()));
     if (progress.text("reason").equals("ProgressDeadlineExceeded")) {
       find(
           subject,

@@ -146,19 +146,17 @@ final class ServiceManifest {
   Optional<Tree> service() {
     List<Tree> published =
         ports.stream()
-            .filter(
-                port ->
-                    port.getPublishMode() == PortConfig.PublishMode.INGRESS
-                        && port.getPublishedPort() > 0)
-            .map(
-                port ->
-                    Tree.of(
-                        "name",
-                            port.getProtocol().name().toLowerCase(Locale.ROOT)
-                                + port.getPublishedPort(),
-                        "port", port.getPublishedPort(),
-                        "targetPort", port.getTargetPort(),
-                        "protocol", port.getProtocol().name()))
+            .filter(port ->
+                port.getPublishMode() == PortConfig.PublishMode.INGRESS
+                    && port.getPublishedPort() > 0)
+            .map(port ->
+                Tree.of(
+                    "name",
+                        port.getProtocol().name().toLowerCase(Locale.ROOT)
+                            + port.getPublishedPort(),
+                    "port", port.getPublishedPort(),
+                    "targetPort", port.getTargetPort(),
+                    "protocol", port.getProtocol().name()))
             .toList();
     return Optional.of(
             object(
@@ -237,11 +235,10 @@ final class ServiceManifest {
                 "resources.limits.memory",
                 limits.getMemoryBytes() > 0 ? Long.toString(limits.getMemoryBytes()) : null);
     return probe()
-        .map(
-            probe ->
-                result
-                    .put("readinessProbe", probe.without("initialDelaySeconds"))
-                    .put("livenessProbe", probe))
+        .map(probe ->
+            result
+                .put("readinessProbe", probe.without("initialDelaySeconds"))
+                .put("livenessProbe", probe))
         .orElse(result);
   }
 
@@ -300,17 +297,16 @@ final class ServiceManifest {
             placement.getSpreadList().stream()
                 .map(key -> labelKey(key.replaceFirst("^(node|engine)\\.labels\\.", "")))
                 .distinct()
-                .map(
-                    key ->
-                        Tree.of(
-                            "topologyKey",
-                            key,
-                            "maxSkew",
-                            1,
-                            "whenUnsatisfiable",
-                            "ScheduleAnyway",
-                            "labelSelector",
-                            own))
+                .map(key ->
+                    Tree.of(
+                        "topologyKey",
+                        key,
+                        "maxSkew",
+                        1,
+                        "whenUnsatisfiable",
+                        "ScheduleAnyway",
+                        "labelSelector",
+                        own))
                 .toList());
     if (!required.isEmpty()) {
       result =

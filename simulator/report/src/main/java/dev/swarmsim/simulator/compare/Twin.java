@@ -110,11 +110,10 @@ public final class Twin {
     stage.watchedBy(faults);
     stage
         .violations()
-        .listen(
-            violation ->
-                note(
-                    "the check %s fails on Kubernetes: %s"
-                        .formatted(violation.check(), violation.text())));
+        .listen(violation ->
+            note(
+                "the check %s fails on Kubernetes: %s"
+                    .formatted(violation.check(), violation.text())));
     software.onChange(() -> changed = true);
     software
         .events()
@@ -163,11 +162,10 @@ public final class Twin {
     }
     if (scenario.cluster().nodes().stream()
         .map(NodePlan::host)
-        .anyMatch(
-            host ->
-                !host.plugins().isEmpty()
-                    || !host.genericResources().isEmpty()
-                    || !host.absolutePaths().equals(HostSetup.STANDARD.paths()))) {
+        .anyMatch(host ->
+            !host.plugins().isEmpty()
+                || !host.genericResources().isEmpty()
+                || !host.absolutePaths().equals(HostSetup.STANDARD.paths()))) {
       note("the machines lack their plugins, generic resources and paths");
     }
     if (scenario.cluster().imported().isPresent()) {
@@ -215,16 +213,15 @@ public final class Twin {
       }
     }
     return cluster.nodes().stream()
-        .map(
-            node ->
-                new NodePlan(
-                    ServiceManifest.nodeName(node.name()),
-                    node.part() == NodePlan.Part.MANAGER ? node.part() : NodePlan.Part.WORKER,
-                    node.nanoCpus(),
-                    node.memoryBytes(),
-                    new TreeMap<>(),
-                    new TreeMap<>(),
-                    HostSetup.STANDARD.withIp(node.ip()).withPlatform(node.host().platform())))
+        .map(node ->
+            new NodePlan(
+                ServiceManifest.nodeName(node.name()),
+                node.part() == NodePlan.Part.MANAGER ? node.part() : NodePlan.Part.WORKER,
+                node.nanoCpus(),
+                node.memoryBytes(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                HostSetup.STANDARD.withIp(node.ip()).withPlatform(node.host().platform())))
         .toList();
   }
 
@@ -382,11 +379,10 @@ public final class Twin {
     List<Tree> before = applied.getOrDefault(service, List.of());
     // The template of a job cannot be changed.
     before.stream()
-        .filter(
-            old ->
-                old.text("kind").equals("Job")
-                    ? !objects.contains(old)
-                    : objects.stream().noneMatch(one -> one.text("kind").equals(old.text("kind"))))
+        .filter(old ->
+            old.text("kind").equals("Job")
+                ? !objects.contains(old)
+                : objects.stream().noneMatch(one -> one.text("kind").equals(old.text("kind"))))
         .forEach(operator::delete);
     objects.stream().filter(one -> !before.contains(one)).forEach(operator::apply);
     if (objects.isEmpty()) {
@@ -444,9 +440,8 @@ public final class Twin {
     var given = new TreeMap<>(node.getDescription().getEngineLabelsMap());
     given.putAll(node.getSpec().getAnnotations().getLabelsMap());
     var labels = new TreeMap<String, String>();
-    given.forEach(
-        (key, value) ->
-            labels.put(ServiceManifest.labelKey(key), ServiceManifest.labelValue(value)));
+    given.forEach((key, value) ->
+        labels.put(ServiceManifest.labelKey(key), ServiceManifest.labelValue(value)));
     Optional.ofNullable(labels.get("zone")).ifPresent(zone -> labels.putIfAbsent(Nodes.ZONE, zone));
     return Tree.from(labels);
   }
@@ -499,15 +494,11 @@ public final class Twin {
     List<ComparisonRow> rows =
         Stream.concat(
                 swarm.timeline().rows().stream()
-                    .map(
-                        row ->
-                            oneSided.contains(row.timeNanos())
-                                ? new ComparisonRow(
-                                    row.timeNanos(),
-                                    ComparisonRow.Side.SWARM,
-                                    row.text(),
-                                    row.count())
-                                : row),
+                    .map(row ->
+                        oneSided.contains(row.timeNanos())
+                            ? new ComparisonRow(
+                                row.timeNanos(), ComparisonRow.Side.SWARM, row.text(), row.count())
+                            : row),
                 timeline.rows().stream().filter(row -> row.side() != ComparisonRow.Side.BOTH))
             .sorted(
                 Comparator.comparingLong(ComparisonRow::timeNanos)

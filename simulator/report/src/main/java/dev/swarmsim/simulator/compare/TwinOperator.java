@@ -135,10 +135,9 @@ final class TwinOperator {
     CompletableFuture<?> unused =
         stage
             .sleep(again ? Times.SECOND : 0)
-            .thenRun(
-                () -> {
-                  busy = false;
-                  poll();
-                });
+            .thenRun(() -> {
+              busy = false;
+              poll();
+            });
   }
 }

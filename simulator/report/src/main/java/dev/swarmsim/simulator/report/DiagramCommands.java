@@ -89,11 +89,10 @@ final class DiagramCommands {
     Open command =
         committed.keySet().stream()
             .filter(open -> !exited.equals(Optional.of(open)))
-            .filter(
-                open ->
-                    open.startNanos() == end.startNanos()
-                        && open.node().equals(end.node())
-                        && open.line().equals(line))
+            .filter(open ->
+                open.startNanos() == end.startNanos()
+                    && open.node().equals(end.node())
+                    && open.line().equals(line))
             .findFirst()
             .orElseGet(() -> started(end.startNanos(), end.node(), line));
     ended(end.endNanos(), command, end.exitCode(), end.output());
@@ -106,9 +105,8 @@ final class DiagramCommands {
     }
     Optional<Open> typed =
         committed.keySet().stream()
-            .filter(
-                open ->
-                    open.node().equals(change.node()) && open.startNanos() <= change.calledNanos())
+            .filter(open ->
+                open.node().equals(change.node()) && open.startNanos() <= change.calledNanos())
             .reduce((older, newer) -> newer);
     if (typed.isPresent()) {
       acknowledge(typed.get(), error);

@@ -53,10 +53,9 @@ final class DiagramFaults {
       return;
     }
     if (fault.action() instanceof LinkFault.Heal(Optional<String> step)) {
-      end(
-          each ->
-              FaultCatalogue.has(each.fault.action(), Trait.HEALABLE)
-                  && (step.isEmpty() || step.get().equals(each.fault.id())));
+      end(each ->
+          FaultCatalogue.has(each.fault.action(), Trait.HEALABLE)
+              && (step.isEmpty() || step.get().equals(each.fault.id())));
     }
     var began = new Open(++count, fault);
     boolean lasts = fault.action().endsByItself();
@@ -79,16 +78,14 @@ final class DiagramFaults {
   }
 
   void changed(WorldChange change) {
-    end(
-        each -> {
-          boolean down =
-              each.nodes.stream()
-                  .anyMatch(
-                      node ->
-                          change.machines().getOrDefault(node, MachineState.UP) != MachineState.UP);
-          each.tookDown |= down;
-          return each.tookDown && !down;
-        });
+    end(each -> {
+      boolean down =
+          each.nodes.stream()
+              .anyMatch(
+                  node -> change.machines().getOrDefault(node, MachineState.UP) != MachineState.UP);
+      each.tookDown |= down;
+      return each.tookDown && !down;
+    });
   }
 
   /** A fault's log lines follow its beginning at the same time. */

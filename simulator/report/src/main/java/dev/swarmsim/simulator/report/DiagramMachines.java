@@ -194,9 +194,8 @@ final class DiagramMachines {
   boolean areInContact() {
     return last.cut().isEmpty()
         && last.machines().values().stream()
-            .allMatch(
-                state ->
-                    state == WorldChange.MachineState.UP || state == WorldChange.MachineState.OFF);
+            .allMatch(state ->
+                state == WorldChange.MachineState.UP || state == WorldChange.MachineState.OFF);
   }
 
   boolean hasPower(String name) {

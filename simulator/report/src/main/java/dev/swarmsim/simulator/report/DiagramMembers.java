@@ -92,9 +92,8 @@ final class DiagramMembers {
     hosts.put(raft.id(), node);
     raft.configuration()
         .members()
-        .forEach(
-            member ->
-                hosts.putIfAbsent(member.id(), member.address().replaceFirst(":[0-9]+$", "")));
+        .forEach(member ->
+            hosts.putIfAbsent(member.id(), member.address().replaceFirst(":[0-9]+$", "")));
     List<String> voters =
         raft.configuration().voters().stream().map(member -> host(member.id())).toList();
     rows.set(

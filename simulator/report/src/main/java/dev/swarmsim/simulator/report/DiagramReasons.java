@@ -54,20 +54,18 @@ public final class DiagramReasons {
             .put(
                 "votes",
                 election.votes().stream()
-                    .map(
-                        vote ->
-                            List.of(
-                                rows.micros(vote.timeNanos()),
-                                vote.voter(),
-                                vote.granted(),
-                                vote.reason()))
+                    .map(vote ->
+                        List.of(
+                            rows.micros(vote.timeNanos()),
+                            vote.voter(),
+                            vote.granted(),
+                            vote.reason()))
                     .toList())
             .put("silent", election.silent());
     election
         .outcome()
-        .ifPresent(
-            end ->
-                json.put("outcome", List.of(rows.micros(end.timeNanos()), end.won(), end.how())));
+        .ifPresent(end ->
+            json.put("outcome", List.of(rows.micros(end.timeNanos()), end.won(), end.how())));
     rows.set(
         "election",
         election.candidate() + " " + election.startedNanos() + " " + election.preVote(),

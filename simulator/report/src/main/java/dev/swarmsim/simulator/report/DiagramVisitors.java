@@ -68,12 +68,10 @@ final class DiagramVisitors {
     var keys = new TreeSet<String>();
     ports.entrySet().stream()
         .limit(MAX_PORTS)
-        .forEach(
-            port -> {
-              keys.add(port.getKey().toString());
-              write(
-                  port.getKey(), port.getValue(), entries(powered, port.getKey(), port.getValue()));
-            });
+        .forEach(port -> {
+          keys.add(port.getKey().toString());
+          write(port.getKey(), port.getValue(), entries(powered, port.getKey(), port.getValue()));
+        });
     rows.retain("visits", keys);
     earliestNanos =
         look.nowNanos()

@@ -90,18 +90,17 @@ public final class ReportPage {
             .put("end", micros(report.result().virtualNanos()));
     report
         .failure()
-        .ifPresent(
-            failure ->
-                json.put(
-                    "failure",
-                    new JsonObject()
-                        .put("t", micros(failure.timeNanos()))
-                        .put(
-                            "text",
-                            FailureText.once(
-                                failure.check()
-                                    + (failure.text().isEmpty() ? "" : ": " + failure.text())))
-                        .build()));
+        .ifPresent(failure ->
+            json.put(
+                "failure",
+                new JsonObject()
+                    .put("t", micros(failure.timeNanos()))
+                    .put(
+                        "text",
+                        FailureText.once(
+                            failure.check()
+                                + (failure.text().isEmpty() ? "" : ": " + failure.text())))
+                    .build()));
     report.cause().ifPresent(cause -> json.put("chances", chances(cause)));
     return PageTemplate.data(json.build());
   }
@@ -160,17 +159,16 @@ public final class ReportPage {
   private String machines() {
     return Stream.of(NodePlan.Part.values())
         .filter(part -> report.recorder().count(part) > 0)
-        .map(
-            part -> {
-              long count = report.recorder().count(part);
-              String noun =
-                  part == NodePlan.Part.SPARE
-                      ? "standalone Engine"
-                      : part == NodePlan.Part.MANAGER
-                          ? report.recorder().orchestrator().words().manager()
-                          : NodeStates.word(part);
-              return count + " " + noun + (count == 1 ? "" : "s");
-            })
+        .map(part -> {
+          long count = report.recorder().count(part);
+          String noun =
+              part == NodePlan.Part.SPARE
+                  ? "standalone Engine"
+                  : part == NodePlan.Part.MANAGER
+                      ? report.recorder().orchestrator().words().manager()
+                      : NodeStates.word(part);
+          return count + " " + noun + (count == 1 ? "" : "s");
+        })
         .collect(Collectors.joining(", "));
   }
 
@@ -245,13 +243,12 @@ public final class ReportPage {
         .read(Set.of("line"), Long.MAX_VALUE)
         .filter(row -> PLAIN_TOPICS.contains(RecordedState.names(row.get(3)).getFirst()))
         .limit(MAX_PLAIN_LOG_LINES)
-        .map(
-            row ->
-                "    <li>%10s  %s  %s</li>\n"
-                    .formatted(
-                        VirtualTimes.clock((Long) row.get(0) * 1_000),
-                        Html.text((String) row.get(2)),
-                        Html.text(RecordedState.names(row.get(3)).getLast())))
+        .map(row ->
+            "    <li>%10s  %s  %s</li>\n"
+                .formatted(
+                    VirtualTimes.clock((Long) row.get(0) * 1_000),
+                    Html.text((String) row.get(2)),
+                    Html.text(RecordedState.names(row.get(3)).getLast())))
         .collect(Collectors.joining());
   }
 }

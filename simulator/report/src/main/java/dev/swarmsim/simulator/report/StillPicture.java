@@ -276,15 +276,14 @@ public final class StillPicture {
       }
     }
     state.all("containers").keySet().forEach(key -> looks.put(key, "running"));
-    looks.forEach(
-        (key, look) -> {
-          String name = key.substring(key.indexOf(' ') + 1);
-          chips
-              .computeIfAbsent(key.substring(0, key.indexOf(' ')), node -> new ArrayList<>())
-              .add(
-                  new Chip(
-                      DiagramWorkloads.serviceOf(name), orchestrator.words().unitName(name), look));
-        });
+    looks.forEach((key, look) -> {
+      String name = key.substring(key.indexOf(' ') + 1);
+      chips
+          .computeIfAbsent(key.substring(0, key.indexOf(' ')), node -> new ArrayList<>())
+          .add(
+              new Chip(
+                  DiagramWorkloads.serviceOf(name), orchestrator.words().unitName(name), look));
+    });
   }
 
   private void tasks(List<Chip> all, int top) {

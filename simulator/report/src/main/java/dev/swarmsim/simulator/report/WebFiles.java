@@ -117,11 +117,10 @@ public final class WebFiles {
       String own =
           STYLE_IMPORT
               .matcher(text(path))
-              .replaceAll(
-                  found -> {
-                    includeStyle(resolve(path, found));
-                    return "";
-                  });
+              .replaceAll(found -> {
+                includeStyle(resolve(path, found));
+                return "";
+              });
       linked.append(own);
     }
   }
@@ -129,12 +128,11 @@ public final class WebFiles {
   private String resolveImports(String path, String source) {
     return IMPORT
         .matcher(DOC_COMMENT.matcher(source).replaceAll(""))
-        .replaceAll(
-            found -> {
-              String imported = resolve(path, found);
-              includeModule(imported);
-              return "const ${names} = modules[\"" + imported + "\"];";
-            });
+        .replaceAll(found -> {
+          String imported = resolve(path, found);
+          includeModule(imported);
+          return "const ${names} = modules[\"" + imported + "\"];";
+        });
   }
 
   private void includeModule(String path) {

@@ -56,13 +56,12 @@ class DroppedSettingsTest {
 
   private static Stream<String> paths(Descriptor type, String prefix) {
     return type.getFields().stream()
-        .flatMap(
-            field -> {
-              String path = prefix + field.getName();
-              return OPENED.matcher(path).matches()
-                  ? paths(field.getMessageType(), path + ".")
-                  : Stream.of(path);
-            });
+        .flatMap(field -> {
+          String path = prefix + field.getName();
+          return OPENED.matcher(path).matches()
+              ? paths(field.getMessageType(), path + ".")
+              : Stream.of(path);
+        });
   }
 
   private static Message changed(Message message, String path) {

@@ -249,10 +249,8 @@ class TwinTest {
     assertTrue(lost(comparison).get(0).contains("w2"), comparison.spans()::toString);
     assertTrue(
         comparison.spans().stream()
-            .anyMatch(
-                span ->
-                    span.phase() == KubernetesPhase.ETCD_ELECTION
-                        && span.fromNanos() >= 60 * SECOND));
+            .anyMatch(span ->
+                span.phase() == KubernetesPhase.ETCD_ELECTION && span.fromNanos() >= 60 * SECOND));
   }
 
   @Test

@@ -86,9 +86,8 @@ class ReportRecorderTest {
             .toList();
 
     assertTrue(sent.size() > 200);
-    sent.forEach(
-        row ->
-            assertEquals(!row.field(1).equals("m3"), arrived.contains(row.key()), row::toString));
+    sent.forEach(row ->
+        assertEquals(!row.field(1).equals("m3"), arrived.contains(row.key()), row::toString));
   }
 
   @Test

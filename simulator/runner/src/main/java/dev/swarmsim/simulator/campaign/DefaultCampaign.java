@@ -37,9 +37,8 @@ public final class DefaultCampaign {
   public static Optional<String> named(String name) {
     if (name.equals(KUBEADM)) {
       return named(ETCD)
-          .map(
-              text ->
-                  text.replace(ETCD, KUBEADM).replace("spare: 2", "spare: 2, static-pods: true"));
+          .map(text ->
+              text.replace(ETCD, KUBEADM).replace("spare: 2", "spare: 2, static-pods: true"));
     }
     return NAMES.contains(name)
         ? Optional.of(read(name.replace("-campaign", ".yaml")))

@@ -114,9 +114,8 @@ public final class ResultLog implements AutoCloseable {
     }
     if (reader
         .header
-        .filter(
-            known ->
-                !known.build().isOtherThan(header.build()) && known.plan().equals(header.plan()))
+        .filter(known ->
+            !known.build().isOtherThan(header.build()) && known.plan().equals(header.plan()))
         .isEmpty()) {
       log.line(header.toJson());
     }

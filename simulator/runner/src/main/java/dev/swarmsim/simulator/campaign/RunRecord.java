@@ -81,12 +81,11 @@ public record RunRecord(
             .put("scenario", scenario)
             .put("seed", Long.toString(seed))
             .put("verdict", verdict.toString());
-    failure.ifPresent(
-        broken ->
-            json.put("check", broken.check())
-                .put("timeNanos", broken.timeNanos())
-                .put("text", broken.text())
-                .put("signature", broken.signature()));
+    failure.ifPresent(broken ->
+        json.put("check", broken.check())
+            .put("timeNanos", broken.timeNanos())
+            .put("text", broken.text())
+            .put("signature", broken.signature()));
     return json.put("traceHash", traceHash)
         .put("virtualNanos", virtualNanos)
         .put("events", events)
@@ -119,13 +118,9 @@ public record RunRecord(
     ((Map<?, ?>) map.get("marks")).forEach((name, count) -> marks.put((String) name, (Long) count));
     Optional<Failure> failure =
         Optional.ofNullable((String) map.get("check"))
-            .map(
-                check ->
-                    new Failure(
-                        check,
-                        number(map, "timeNanos"),
-                        text(map, "text"),
-                        text(map, "signature")));
+            .map(check ->
+                new Failure(
+                    check, number(map, "timeNanos"), text(map, "text"), text(map, "signature")));
     return new RunRecord(
         text(map, "scenario"),
         Long.parseLong(text(map, "seed")),

@@ -102,9 +102,8 @@ final class SeedRunner {
     String where =
         Determinism.compare(scenario, options.withSeed(seed), again)
             .difference()
-            .map(
-                difference ->
-                    String.join("\n", difference.lines(wire.toString(), other.toString())))
+            .map(difference ->
+                String.join("\n", difference.lines(wire.toString(), other.toString())))
             .orElse("the difference did not recur on a second attempt");
     return Optional.of(
         Failure.of(
@@ -129,27 +128,24 @@ final class SeedRunner {
   private static Optional<Failure> failure(ScenarioSpec scenario, RunResult result) {
     return result
         .failure(scenario.cluster())
-        .or(
-            () ->
-                result.checks().stream()
-                    .filter(check -> check.outcome() == CheckResult.Outcome.UNDECIDED)
-                    .findFirst()
-                    .map(
-                        check ->
-                            Failure.of(
-                                check.name(),
-                                result.virtualNanos(),
-                                "the check remains undecided"
-                                    + (check.detail().isEmpty() ? "" : "\n" + check.detail()))))
-        .or(
-            () ->
-                Optional.of(
+        .or(() ->
+            result.checks().stream()
+                .filter(check -> check.outcome() == CheckResult.Outcome.UNDECIDED)
+                .findFirst()
+                .map(check ->
                     Failure.of(
-                        "verdict",
+                        check.name(),
                         result.virtualNanos(),
-                        scenario.verdict() instanceof ExpectedVerdict.Breaks(var check)
-                            ? "expected " + check + " to break; it held"
-                            : "the run did not fail as the scenario says")));
+                        "the check remains undecided"
+                            + (check.detail().isEmpty() ? "" : "\n" + check.detail()))))
+        .or(() ->
+            Optional.of(
+                Failure.of(
+                    "verdict",
+                    result.virtualNanos(),
+                    scenario.verdict() instanceof ExpectedVerdict.Breaks(var check)
+                        ? "expected " + check + " to break; it held"
+                        : "the run did not fail as the scenario says")));
   }
 
   /** Records an internal error. The top stack frame distinguishes one bug from another. */

@@ -47,10 +47,9 @@ public final class ShardCoverage {
       long[] runs = new long[first.shard().count()];
       first
           .seeds()
-          .forEach(
-              (scenario, range) ->
-                  done.seeds(scenario, range)
-                      .forEach(seed -> runs[Math.floorMod(seed, runs.length)]++));
+          .forEach((scenario, range) ->
+              done.seeds(scenario, range)
+                  .forEach(seed -> runs[Math.floorMod(seed, runs.length)]++));
       for (int index = 0; index < runs.length; index++) {
         ShardPlan plan = first.sibling(index);
         if (runs[index] < plan.runs() && !timedOut.contains(plan)) {

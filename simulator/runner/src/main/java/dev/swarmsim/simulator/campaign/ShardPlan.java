@@ -50,10 +50,9 @@ public record ShardPlan(Shard shard, SortedMap<String, SeedRange> seeds) {
         && map.get("shard") instanceof String shard
         && map.get("seeds") instanceof Map<?, ?> ranges) {
       var seeds = new TreeMap<String, SeedRange>();
-      ranges.forEach(
-          (scenario, text) ->
-              SeedRange.parse(String.valueOf(text))
-                  .ifPresent(range -> seeds.put(scenario.toString(), range)));
+      ranges.forEach((scenario, text) ->
+          SeedRange.parse(String.valueOf(text))
+              .ifPresent(range -> seeds.put(scenario.toString(), range)));
       return Shard.parse(shard)
           .filter(valid -> seeds.size() == ranges.size())
           .map(valid -> new ShardPlan(valid, seeds));

@@ -183,10 +183,9 @@ final class StepSearch {
     return rerun
         .failureOf(original.check())
         .filter(again -> again.key().equals(original.key()))
-        .filter(
-            again ->
-                original.condition().isEmpty()
-                    || again.check().detail().equals(original.check().detail()))
+        .filter(again ->
+            original.condition().isEmpty()
+                || again.check().detail().equals(original.check().detail()))
         .isPresent();
   }
 

@@ -110,16 +110,15 @@ final class FactReasons {
     var reasons = new ArrayList<FactReason>();
     cluster
         .writeObstacle()
-        .ifPresent(
-            obstacle -> {
-              reasons.add(obstacle);
-              if (obstacle.kind() == Kind.MEMBERS_DOWN) {
-                reasons.addAll(ofEach(obstacle.names(), this::ofNode));
-              } else if (obstacle.kind() == Kind.NO_LEADER) {
-                leaderLoss.latest().ifPresent(reasons::add);
-                reasons.addAll(ofEach(view.liveMembers(), cluster.diagnosis()::ofNode));
-              }
-            });
+        .ifPresent(obstacle -> {
+          reasons.add(obstacle);
+          if (obstacle.kind() == Kind.MEMBERS_DOWN) {
+            reasons.addAll(ofEach(obstacle.names(), this::ofNode));
+          } else if (obstacle.kind() == Kind.NO_LEADER) {
+            leaderLoss.latest().ifPresent(reasons::add);
+            reasons.addAll(ofEach(view.liveMembers(), cluster.diagnosis()::ofNode));
+          }
+        });
     return reasons;
   }
 
@@ -245,10 +244,9 @@ final class FactReasons {
 
   private FactReason ofSurplus(String workload) {
     var givenUp = new ArrayList<>(view.names());
-    givenUp.removeIf(
-        node ->
-            facts.node(node) == Facts.NodeState.READY
-                || facts.running(Optional.of(workload), Optional.of(node)) == 0);
+    givenUp.removeIf(node ->
+        facts.node(node) == Facts.NodeState.READY
+            || facts.running(Optional.of(workload), Optional.of(node)) == 0);
     return givenUp.isEmpty() ? Kind.OVERLAP.of(workload) : Kind.STRAY.of(givenUp);
   }
 

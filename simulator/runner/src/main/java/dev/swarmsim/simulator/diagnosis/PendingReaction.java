@@ -41,10 +41,9 @@ public final class PendingReaction {
       // A node reports through any manager, and a control plane has programs that do not report.
       boolean cutOff =
           view.liveMembers().stream()
-              .noneMatch(
-                  member ->
-                      isLinked(cluster, node, member)
-                          && isLinked(cluster, member, facts.leader().orElse(member)));
+              .noneMatch(member ->
+                  isLinked(cluster, node, member)
+                      && isLinked(cluster, member, facts.leader().orElse(member)));
       boolean stopped = view.holdsMember(node) ? !facts.up(node) : reasons.ofNode(node).isPresent();
       if ((cutOff || stopped) && facts.node(node) == Facts.NodeState.READY) {
         return Optional.of(Kind.UNNOTICED.of(node));

@@ -47,10 +47,9 @@ final class FaultBudget {
   private static int count(List<Step> commands, String beginning) {
     return (int)
         commands.stream()
-            .filter(
-                step ->
-                    step.action() instanceof Action.Docker docker
-                        && docker.command().startsWith(beginning))
+            .filter(step ->
+                step.action() instanceof Action.Docker docker
+                    && docker.command().startsWith(beginning))
             .count();
   }
 

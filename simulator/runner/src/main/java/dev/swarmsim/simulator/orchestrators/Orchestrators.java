@@ -94,11 +94,10 @@ public final class Orchestrators {
     return ROWS.stream()
         .filter(row -> row.profile().equals(orchestrator))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "no plug-in for the orchestrator %s is on the class path; use %s"
-                        .formatted(orchestrator, choices())))
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "no plug-in for the orchestrator %s is on the class path; use %s"
+                    .formatted(orchestrator, choices())))
         .plugin()
         .get();
   }

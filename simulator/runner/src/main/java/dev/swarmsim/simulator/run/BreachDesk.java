@@ -14,9 +14,8 @@ public final class BreachDesk {
 
   /** Sends future violations to a listener, so that the simulation continues. */
   public void listen(Consumer<Violation> other) {
-    violations.listen(
-        failure ->
-            other.accept(new Violation(failure.check(), failure.timeNanos(), failure.text())));
+    violations.listen(failure ->
+        other.accept(new Violation(failure.check(), failure.timeNanos(), failure.text())));
   }
 
   /** Restores the default: a violation throws a {@link BrokenInvariantException}. */

@@ -63,9 +63,8 @@ public record RunResult(
     return checks.stream()
         .filter(check -> check.outcome() == CheckResult.Outcome.BROKEN)
         .min(invariantsFirst.thenComparingLong(check -> check.timeNanos().orElse(virtualNanos)))
-        .map(
-            check ->
-                Failure.of(check.name(), check.timeNanos().orElse(virtualNanos), check.detail()));
+        .map(check ->
+            Failure.of(check.name(), check.timeNanos().orElse(virtualNanos), check.detail()));
   }
 
   /** Returns the result title of an invariant, such as {@code always one-leader-per-term}. */

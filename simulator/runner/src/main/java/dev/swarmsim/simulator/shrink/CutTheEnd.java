@@ -42,14 +42,13 @@ final class CutTheEnd implements Pass {
   private static List<ClientsPlan> until(List<ClientsPlan> workload, long nanos) {
     return workload.stream()
         .filter(plan -> plan.fromNanos() <= nanos)
-        .map(
-            plan ->
-                FewerClients.with(
-                    plan,
-                    plan.fromNanos(),
-                    Math.min(plan.toNanos(), nanos),
-                    plan.clients(),
-                    plan.operations()))
+        .map(plan ->
+            FewerClients.with(
+                plan,
+                plan.fromNanos(),
+                Math.min(plan.toNanos(), nanos),
+                plan.clients(),
+                plan.operations()))
         .toList();
   }
 

@@ -72,11 +72,10 @@ final class NodeRemoval {
 
   private Optional<Step> renamed(Step step) {
     return ActionTargets.retargeted(step.action(), this::renamed)
-        .flatMap(
-            action ->
-                action instanceof Action.Command command
-                    ? renamed(command.command()).map(line -> command.with(command.on(), line))
-                    : Optional.of(action))
+        .flatMap(action ->
+            action instanceof Action.Command command
+                ? renamed(command.command()).map(line -> command.with(command.on(), line))
+                : Optional.of(action))
         .map(step::doing);
   }
 

@@ -57,13 +57,12 @@ final class SimplerSteps implements Pass {
     fewerTargets(step.action()).forEach(action -> simpler.add(ScenarioEdits.doing(step, action)));
     plainer(step.action()).forEach(action -> simpler.add(ScenarioEdits.doing(step, action)));
     step.forNanos()
-        .ifPresent(
-            length -> {
-              simpler.add(ScenarioEdits.lasting(step, Optional.empty()));
-              Durations.roundings(length)
-                  .filter(nanos -> nanos > 0)
-                  .forEach(nanos -> simpler.add(ScenarioEdits.lasting(step, Optional.of(nanos))));
-            });
+        .ifPresent(length -> {
+          simpler.add(ScenarioEdits.lasting(step, Optional.empty()));
+          Durations.roundings(length)
+              .filter(nanos -> nanos > 0)
+              .forEach(nanos -> simpler.add(ScenarioEdits.lasting(step, Optional.of(nanos))));
+        });
     Durations.roundings(step.atNanos())
         .filter(nanos -> nanos >= Math.min(step.atNanos(), FORMED_NANOS))
         .forEach(nanos -> simpler.add(ScenarioEdits.at(step, nanos)));

@@ -46,16 +46,15 @@ public final class DowntimeMeter {
             .infrastructure()
             .changes()
             .ifChanged(EnumSet.allOf(WorldPart.class), this::sample);
-    stage.afterEachEvent(
-        () -> {
-          // In the first second, an imported cluster only takes up its state.
-          secondNanos =
-              Math.max(1, Math.ceilDiv(stage.nowNanos() - stage.bootNanos(), SECOND_NANOS))
-                  * SECOND_NANOS;
-          if (stage.nextNanos() - stage.bootNanos() > secondNanos) {
-            sample.run();
-          }
-        });
+    stage.afterEachEvent(() -> {
+      // In the first second, an imported cluster only takes up its state.
+      secondNanos =
+          Math.max(1, Math.ceilDiv(stage.nowNanos() - stage.bootNanos(), SECOND_NANOS))
+              * SECOND_NANOS;
+      if (stage.nextNanos() - stage.bootNanos() > secondNanos) {
+        sample.run();
+      }
+    });
   }
 
   private void sample() {
@@ -67,9 +66,8 @@ public final class DowntimeMeter {
         ended.accept(open.remove(period.workload()).until(secondNanos));
       }
     }
-    lacking.forEach(
-        (name, count) ->
-            open.putIfAbsent(name, new Period(name, secondNanos, secondNanos, count.ready() == 0)));
+    lacking.forEach((name, count) ->
+        open.putIfAbsent(name, new Period(name, secondNanos, secondNanos, count.ready() == 0)));
   }
 
   /** Returns the periods that have not ended, up to a time. */

@@ -42,9 +42,8 @@ final class FaultAim implements ClusterObserver {
     initial = initial.isEmpty() ? placement : initial;
     Set<String> targets = Set.copyOf(nodesOf(action));
     initial.forEach((workload, nodes) -> expose(workload, nodes, targets));
-    placement.forEach(
-        (workload, nodes) ->
-            hit.merge(qualified(workload), expose(workload, nodes, targets), Math::max));
+    placement.forEach((workload, nodes) ->
+        hit.merge(qualified(workload), expose(workload, nodes, targets), Math::max));
   }
 
   @Override

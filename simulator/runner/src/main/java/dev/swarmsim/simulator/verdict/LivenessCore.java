@@ -81,11 +81,9 @@ final class LivenessCore implements ClusterObserver {
     List<MemberId> ids = known.stream().map(RaftNode::id).toList();
     return known.stream()
         .map(RaftNode::configuration)
-        .allMatch(
-            configuration ->
-                isQuorum(configuration.voters(), ids)
-                    && (configuration.outgoing().isEmpty()
-                        || isQuorum(configuration.outgoing(), ids)));
+        .allMatch(configuration ->
+            isQuorum(configuration.voters(), ids)
+                && (configuration.outgoing().isEmpty() || isQuorum(configuration.outgoing(), ids)));
   }
 
   private boolean isQuorum(List<Member> voters, List<MemberId> ids) {

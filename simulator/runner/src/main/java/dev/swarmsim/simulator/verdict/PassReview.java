@@ -85,10 +85,8 @@ final class PassReview {
     List<CheckResult> results = ledger.results();
     long decidedNanos = results.get(number).timeNanos().orElseThrow();
     return results.stream()
-        .anyMatch(
-            check ->
-                check.name().equals(title)
-                    && check.timeNanos().orElse(Long.MAX_VALUE) >= decidedNanos);
+        .anyMatch(check ->
+            check.name().equals(title) && check.timeNanos().orElse(Long.MAX_VALUE) >= decidedNanos);
   }
 
   /** A mistyped image never gets its behaviour, so a bad release would pass as a good one. */
@@ -117,11 +115,10 @@ final class PassReview {
     List<String> workloads =
         conditions.stream().flatMap(that -> that.services().stream()).distinct().toList();
     PendingReaction.in(stage.cluster(), workloads)
-        .ifPresent(
-            pending ->
-                ledger.note(
-                    Ledger.WARNING,
-                    EARLY_END,
-                    pending.clause(stage.orchestrator().words()) + "; set a later \"ends\""));
+        .ifPresent(pending ->
+            ledger.note(
+                Ledger.WARNING,
+                EARLY_END,
+                pending.clause(stage.orchestrator().words()) + "; set a later \"ends\""));
   }
 }

@@ -56,10 +56,9 @@ final class RemedyVerdict {
     var left = new ArrayList<>(actions);
     for (Step step : scenario.steps()) {
       if (ReplayPlan.isRemedy(step)) {
-        left.forEach(
-            action ->
-                steps.add(
-                    new Step(Optional.empty(), step.atNanos(), action, Optional.empty(), 0, true)));
+        left.forEach(action ->
+            steps.add(
+                new Step(Optional.empty(), step.atNanos(), action, Optional.empty(), 0, true)));
         left.clear();
       } else {
         steps.add(step);

@@ -129,23 +129,21 @@ final class ReplayVerdict {
     }
     own.aim()
         .missed(outage.aim())
-        .forEach(
-            (workload, node) -> {
-              if (isExpected(scenario, workload)) {
-                doubts.add(
-                    "%s had left %s before that node was hit, perhaps by luck; aim a fault at \"worker-of %s.1\""
-                        .formatted(workload, node, workload));
-              }
-            });
+        .forEach((workload, node) -> {
+          if (isExpected(scenario, workload)) {
+            doubts.add(
+                "%s had left %s before that node was hit, perhaps by luck; aim a fault at \"worker-of %s.1\""
+                    .formatted(workload, node, workload));
+          }
+        });
     own.aim()
         .idle()
-        .forEach(
-            fault ->
-                doubts.add(
-                    "\""
-                        + fault
-                        + "\" found no container; aim it at a workload, or at a slot such as"
-                        + " web.1"));
+        .forEach(fault ->
+            doubts.add(
+                "\""
+                    + fault
+                    + "\" found no container; aim it at a workload, or at a slot such as"
+                    + " web.1"));
     return List.copyOf(doubts);
   }
 

@@ -129,18 +129,17 @@ final class RunLoop {
     CompletableFuture<?> unused =
         bootstrap
             .formed()
-            .whenComplete(
-                (done, failure) -> {
-                  formed.run();
-                  if (failure != null && failure.getCause() instanceof Bootstrap.Failed unformed) {
-                    giveUp(
-                        "cluster",
-                        ClusterFormationException.message(
-                            scenario.orchestrator(), unformed.getMessage()));
-                  } else if (failure != null) {
-                    infrastructure.fail(failure);
-                  }
-                });
+            .whenComplete((done, failure) -> {
+              formed.run();
+              if (failure != null && failure.getCause() instanceof Bootstrap.Failed unformed) {
+                giveUp(
+                    "cluster",
+                    ClusterFormationException.message(
+                        scenario.orchestrator(), unformed.getMessage()));
+              } else if (failure != null) {
+                infrastructure.fail(failure);
+              }
+            });
     if (scenario.exercise().isPresent()) {
       // As on a page, on which the steps wait for the cluster. An answer needs that very run.
       steps.takeTurns();
@@ -218,12 +217,11 @@ final class RunLoop {
       // The verdict stays, since faults may keep a node out.
       bootstrap
           .missingAfter(now)
-          .ifPresent(
-              missing ->
-                  context.log(
-                      RunLogLine.Kind.NODE,
-                      "",
-                      ClusterFormationException.message(scenario.orchestrator(), missing)));
+          .ifPresent(missing ->
+              context.log(
+                  RunLogLine.Kind.NODE,
+                  "",
+                  ClusterFormationException.message(scenario.orchestrator(), missing)));
     }
     steps.close();
     named.values().forEach(number -> ledger.decide(number, Outcome.HELD, now, ""));

@@ -86,11 +86,10 @@ public final class ScenarioRun {
     Infrastructure infrastructure = stage.cluster().infrastructure();
     settings
         .reroll()
-        .ifPresent(
-            other ->
-                infrastructure
-                    .queue()
-                    .at(other.atNanos(), () -> infrastructure.streams().reroll(other.salt())));
+        .ifPresent(other ->
+            infrastructure
+                .queue()
+                .at(other.atNanos(), () -> infrastructure.streams().reroll(other.salt())));
   }
 
   RunResult finish() {
@@ -198,14 +197,13 @@ public final class ScenarioRun {
 
   /** Ends the run at the current time and returns its result. Later checks get no verdict. */
   public RunResult end() {
-    loop.close(
-        () -> {
-          expectations.close();
-          expectations.forEachHeld(review::review);
-          exercise.ifPresentOrElse(goals -> goals.close(scenario, review), review::reviewEnd);
-          review.reviewImages();
-          closeReplay.run();
-        });
+    loop.close(() -> {
+      expectations.close();
+      expectations.forEachHeld(review::review);
+      exercise.ifPresentOrElse(goals -> goals.close(scenario, review), review::reviewEnd);
+      review.reviewImages();
+      closeReplay.run();
+    });
     history.ifPresent(watch -> watch.check(!loop.broken()));
     reached.stream().filter(review::hadItsSubjects).forEach(that -> marks.marked(that.text()));
     return loop.result(marks);

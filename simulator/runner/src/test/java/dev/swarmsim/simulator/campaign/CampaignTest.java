@@ -161,10 +161,8 @@ class CampaignTest {
       throws ScenarioException, InterruptedException {
     var made = new AtomicInteger();
     RunSettings unsteady =
-        RunSettings.DEFAULT.withMembers(
-            (id, config, durable, random, now) ->
-                new RaftNode(
-                    id, config, durable, new SplittableRandom(made.incrementAndGet()), now));
+        RunSettings.DEFAULT.withMembers((id, config, durable, random, now) ->
+            new RaftNode(id, config, durable, new SplittableRandom(made.incrementAndGet()), now));
     ScenarioSpec elects =
         Orchestrators.parser()
             .read(
@@ -199,10 +197,9 @@ class CampaignTest {
   @Test
   void outOfMemoryIsAnErrorOfThatSeed() throws ScenarioException, InterruptedException {
     RunSettings hungry =
-        RunSettings.DEFAULT.withMembers(
-            (id, config, durable, random, now) -> {
-              throw new OutOfMemoryError("Java heap space");
-            });
+        RunSettings.DEFAULT.withMembers((id, config, durable, random, now) -> {
+          throw new OutOfMemoryError("Java heap space");
+        });
     var seeds = new SeededScenario(scenario(true), new SeedRange(0, 1));
 
     List<RunRecord> runs =

@@ -114,9 +114,8 @@ class ScenarioGeneratorTest {
       for (Step fault : faults) {
         int lost =
             faults.stream()
-                .filter(
-                    other ->
-                        other.atNanos() <= fault.atNanos() && fault.atNanos() <= other.endNanos())
+                .filter(other ->
+                    other.atNanos() <= fault.atNanos() && fault.atNanos() <= other.endNanos())
                 .mapToInt(ScenarioGeneratorTest::managers)
                 .sum();
         assertTrue(lost <= 2, faults::toString);

@@ -134,12 +134,11 @@ final class SwarmBugs {
         builder
             .getEndpointBuilder()
             .getPortsBuilderList()
-            .forEach(
-                port -> {
-                  if (port.getPublishMode() == PortConfig.PublishMode.INGRESS) {
-                    port.setPublishedPort(30_000);
-                  }
-                });
+            .forEach(port -> {
+              if (port.getPublishMode() == PortConfig.PublishMode.INGRESS) {
+                port.setPublishedPort(30_000);
+              }
+            });
         store.update(ObjectKind.SERVICE, builder.build());
       }
     };

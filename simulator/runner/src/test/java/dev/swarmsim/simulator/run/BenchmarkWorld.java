@@ -172,13 +172,12 @@ final class BenchmarkWorld {
     String name = "c" + written;
     world
         .engine(manager)
-        .ifPresent(
-            engine -> {
-              CompletableFuture<ControlReply> unused =
-                  engine
-                      .control(create(name))
-                      .thenCompose(reply -> engine.control(remove(reply.getConfig().getId())));
-            });
+        .ifPresent(engine -> {
+          CompletableFuture<ControlReply> unused =
+              engine
+                  .control(create(name))
+                  .thenCompose(reply -> engine.control(remove(reply.getConfig().getId())));
+        });
   }
 
   private static ControlRequest create(String name) {

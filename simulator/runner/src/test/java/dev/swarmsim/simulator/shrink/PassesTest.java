@@ -261,11 +261,10 @@ class PassesTest {
             original,
             s ->
                 s.workload().stream()
-                    .anyMatch(
-                        plan ->
-                            plan.clients() >= 3
-                                && plan.operations().toString().contains("put")
-                                && plan.toNanos() > 80_000_000_000L));
+                    .anyMatch(plan ->
+                        plan.clients() >= 3
+                            && plan.operations().toString().contains("put")
+                            && plan.toNanos() > 80_000_000_000L));
 
     assertTrue(left.contains("workload:\n  - {from: "), left);
     assertTrue(left.contains("clients: 3, ops: [put], keys: 1, rate: 1/s}\n"), left);

@@ -97,11 +97,10 @@ class ShrinkerTest {
         new OrderedExecutor(
             new DirectExecutor(), 1, ShrinkDeadline.after(now::get, 12, () -> false));
     var trial =
-        new FakeTrial(
-            scenario -> {
-              now.incrementAndGet();
-              return fails(scenario);
-            });
+        new FakeTrial(scenario -> {
+          now.incrementAndGet();
+          return fails(scenario);
+        });
 
     ShrunkScenario shrunk = shrink(trial, workers).orElseThrow();
 

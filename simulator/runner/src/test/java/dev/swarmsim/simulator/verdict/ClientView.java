@@ -119,10 +119,9 @@ record ClientView(SimStage stage, boolean swarm) {
     // A lost node cannot report that its pods have stopped.
     return units(name)
         .lines()
-        .filter(
-            pod ->
-                pod.matches("\\S+ +" + image + "\\S* +True .*<none>")
-                    && containers.contains(pod.substring(0, pod.indexOf(' '))))
+        .filter(pod ->
+            pod.matches("\\S+ +" + image + "\\S* +True .*<none>")
+                && containers.contains(pod.substring(0, pod.indexOf(' '))))
         .count();
   }
 

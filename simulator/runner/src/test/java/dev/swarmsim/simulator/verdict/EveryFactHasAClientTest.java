@@ -143,11 +143,10 @@ class EveryFactHasAClientTest {
           .infrastructure()
           .queue()
           .instants()
-          .observe(
-              () -> {
-                facts.known(fact).ifPresent(value -> values.add(value.toString()));
-                return asking.get();
-              });
+          .observe(() -> {
+            facts.known(fact).ifPresent(value -> values.add(value.toString()));
+            return asking.get();
+          });
       Optional<String> seen = client.see(fact);
       asking.set(false);
       if (seen.isPresent()) {

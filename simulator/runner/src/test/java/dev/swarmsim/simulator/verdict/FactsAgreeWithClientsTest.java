@@ -190,12 +190,11 @@ class FactsAgreeWithClientsTest {
       }
       title = "seed %d, %d managers, %s".formatted(seed, stage.names().size() - 2, actions);
       stage.runFor(60 * SECOND);
-      stage.afterEachEvent(
-          () -> {
-            if (stage.nextNanos() > stage.nowNanos()) {
-              writable.add(stage.facts().writable());
-            }
-          });
+      stage.afterEachEvent(() -> {
+        if (stage.nextNanos() > stage.nowNanos()) {
+          writable.add(stage.facts().writable());
+        }
+      });
     }
 
     /** Draws one fault, in a cluster that suits all of them. */

@@ -164,29 +164,27 @@ final class QuietTimeTest {
       var facts = new ArrayList<String>();
       store
           .all(ObjectKind.NODE)
-          .forEach(
-              node ->
-                  facts.add(
-                      host.apply(node.getId())
-                          + " "
-                          + node.getStatus().getState()
-                          + " "
-                          + node.getSpec()));
+          .forEach(node ->
+              facts.add(
+                  host.apply(node.getId())
+                      + " "
+                      + node.getStatus().getState()
+                      + " "
+                      + node.getSpec()));
       for (Service service : store.all(ObjectKind.SERVICE)) {
         facts.add(service.getSpec().toString());
         store
             .tasksOfService(service.getId())
-            .forEach(
-                task ->
-                    facts.add(
-                        "%s.%d on %s: %s %s %s"
-                            .formatted(
-                                ObjectKind.SERVICE.name(service),
-                                task.getSlot(),
-                                host.apply(task.getNodeId()),
-                                task.getDesiredState(),
-                                task.getStatus().getState(),
-                                task.getStatus().getErr())));
+            .forEach(task ->
+                facts.add(
+                    "%s.%d on %s: %s %s %s"
+                        .formatted(
+                            ObjectKind.SERVICE.name(service),
+                            task.getSlot(),
+                            host.apply(task.getNodeId()),
+                            task.getDesiredState(),
+                            task.getStatus().getState(),
+                            task.getStatus().getErr())));
       }
       for (Machine machine : world.machines().all()) {
         facts.add(

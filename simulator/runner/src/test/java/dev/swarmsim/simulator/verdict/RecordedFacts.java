@@ -59,20 +59,19 @@ final class RecordedFacts {
   private final TreeMap<Long, Map<Fact, Value>> states = new TreeMap<>();
 
   RecordedFacts(SimStage stage, List<Fact> recorded) {
-    stage.afterEachEvent(
-        () -> {
-          var state = new HashMap<Fact, Value>();
-          for (Fact fact : recorded) {
-            if (stage.facts().whyUnknown(fact).isEmpty()) {
-              state.put(fact, fact.read(stage.facts()));
-            }
-          }
-          // Of the events of one instant, the last counts.
-          states.remove(stage.nowNanos());
-          if (states.isEmpty() || !states.lastEntry().getValue().equals(state)) {
-            states.put(stage.nowNanos(), state);
-          }
-        });
+    stage.afterEachEvent(() -> {
+      var state = new HashMap<Fact, Value>();
+      for (Fact fact : recorded) {
+        if (stage.facts().whyUnknown(fact).isEmpty()) {
+          state.put(fact, fact.read(stage.facts()));
+        }
+      }
+      // Of the events of one instant, the last counts.
+      states.remove(stage.nowNanos());
+      if (states.isEmpty() || !states.lastEntry().getValue().equals(state)) {
+        states.put(stage.nowNanos(), state);
+      }
+    });
   }
 
   /** Returns a formula's values in a span of whole seconds. It may compare the time with those. */

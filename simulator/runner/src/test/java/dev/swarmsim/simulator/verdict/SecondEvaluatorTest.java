@@ -171,9 +171,8 @@ class SecondEvaluatorTest {
             default -> "  - {after: %ds, within: %ds, %s}".formatted(fromSeconds, seconds, that);
           });
       int line = lines.size();
-      comparisons.add(
-          () ->
-              compare(form, formula, line, fromSeconds * SECOND, (fromSeconds + seconds) * SECOND));
+      comparisons.add(() ->
+          compare(form, formula, line, fromSeconds * SECOND, (fromSeconds + seconds) * SECOND));
     }
 
     private void compare(String form, Formula formula, int line, long from, long to) {

@@ -60,21 +60,14 @@ public final class ActionTargets {
       case Action.Request step ->
           change
               .apply(step.on())
-              .map(
-                  on ->
-                      new Action.Request(
-                          step.port(),
-                          step.protocol(),
-                          on,
-                          step.times(),
-                          step.shows(),
-                          step.lacks()));
+              .map(on ->
+                  new Action.Request(
+                      step.port(), step.protocol(), on, step.times(), step.shows(), step.lacks()));
       case Action.Resolve step ->
           change
               .apply(step.on())
-              .map(
-                  on ->
-                      new Action.Resolve(step.name(), step.from(), on, step.shows(), step.lacks()));
+              .map(on ->
+                  new Action.Resolve(step.name(), step.from(), on, step.shows(), step.lacks()));
       case Fault fault -> FaultCatalogue.kindOf(fault).retarget(fault, change);
     };
   }

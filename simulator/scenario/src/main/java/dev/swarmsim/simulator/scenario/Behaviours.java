@@ -69,10 +69,9 @@ public record Behaviours(
     var images = new TreeMap<>(successor.images());
     successor
         .platforms()
-        .forEach(
-            (image, built) ->
-                built.forEach(
-                    platform -> images.put(image + BUILT_FOR + platform, Behaviour.standard())));
+        .forEach((image, built) ->
+            built.forEach(
+                platform -> images.put(image + BUILT_FOR + platform, Behaviour.standard())));
     return new Behaviours(images, successor.services());
   }
 }

@@ -117,42 +117,34 @@ public final class ClusterLayout {
   public Optional<String> problem() {
     int machines = managers.count() + workers.count();
     return refusal(imported().isPresent(), Capability.IMPORT, "a swarm file")
-        .or(
-            () ->
-                imported()
-                    .map(ClusterLayout::orchestratorOf)
-                    .filter(own -> !own.equals(orchestrator))
-                    .map(
-                        own ->
-                            "the file was imported from %s, and cannot run on %s"
-                                .formatted(own.title(), orchestrator.title())))
+        .or(() ->
+            imported()
+                .map(ClusterLayout::orchestratorOf)
+                .filter(own -> !own.equals(orchestrator))
+                .map(own ->
+                    "the file was imported from %s, and cannot run on %s"
+                        .formatted(own.title(), orchestrator.title())))
         .or(() -> refusal(staticPods, Capability.ETCD_TOOLS, "\"static-pods\""))
         .or(this::problemOfStaticPods)
         .or(() -> refusal(spares.count() > 0, Capability.SPARE_NODES, "\"spare\""))
-        .or(
-            () ->
-                Optional.of(
-                        "kubeadm init is not simulated, so spare machines need a cluster with at"
-                            + " least one control plane")
-                    .filter(
-                        problem ->
-                            managers.count() == 0
-                                && spares.count() > 0
-                                && orchestrator.has(Capability.ETCD_TOOLS)))
-        .or(
-            () ->
-                orchestrator
-                    .refusal(Capability.PLATFORMS, "\"platform\"")
-                    .filter(
-                        refusal ->
-                            nodes().stream()
-                                .anyMatch(node -> node.host().platform() != CpuPlatform.AMD64)))
-        .or(
-            () ->
-                Optional.of(
-                        "%s can have at most %d nodes, not %d"
-                            .formatted(orchestrator.title(), orchestrator.maxNodes(), machines))
-                    .filter(problem -> machines > orchestrator.maxNodes()));
+        .or(() ->
+            Optional.of(
+                    "kubeadm init is not simulated, so spare machines need a cluster with at"
+                        + " least one control plane")
+                .filter(problem ->
+                    managers.count() == 0
+                        && spares.count() > 0
+                        && orchestrator.has(Capability.ETCD_TOOLS)))
+        .or(() ->
+            orchestrator
+                .refusal(Capability.PLATFORMS, "\"platform\"")
+                .filter(refusal ->
+                    nodes().stream().anyMatch(node -> node.host().platform() != CpuPlatform.AMD64)))
+        .or(() ->
+            Optional.of(
+                    "%s can have at most %d nodes, not %d"
+                        .formatted(orchestrator.title(), orchestrator.maxNodes(), machines))
+                .filter(problem -> machines > orchestrator.maxNodes()));
   }
 
   private Optional<String> problemOfStaticPods() {

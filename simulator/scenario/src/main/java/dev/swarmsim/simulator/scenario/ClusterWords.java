@@ -60,13 +60,12 @@ public record ClusterWords(
   public String sentence(String text) {
     return SWARM_WORD
         .matcher(text)
-        .replaceAll(
-            found ->
-                switch (found.group()) {
-                  case "swarm" -> cluster;
-                  case "manager" -> manager;
-                  default -> unit;
-                });
+        .replaceAll(found ->
+            switch (found.group()) {
+              case "swarm" -> cluster;
+              case "manager" -> manager;
+              default -> unit;
+            });
   }
 
   /**

@@ -16,12 +16,11 @@ public final class ContainerBehaviours {
     images = Collections.unmodifiableSortedMap(new TreeMap<>(from.images));
     services = Collections.unmodifiableSortedMap(new TreeMap<>(from.services));
     var ofKnownImages = new TreeMap<String, List<CpuPlatform>>();
-    from.platforms.forEach(
-        (image, built) -> {
-          if (images.containsKey(image) && !built.isEmpty()) {
-            ofKnownImages.put(image, built.stream().distinct().sorted().toList());
-          }
-        });
+    from.platforms.forEach((image, built) -> {
+      if (images.containsKey(image) && !built.isEmpty()) {
+        ofKnownImages.put(image, built.stream().distinct().sorted().toList());
+      }
+    });
     platforms = Collections.unmodifiableSortedMap(ofKnownImages);
   }
 

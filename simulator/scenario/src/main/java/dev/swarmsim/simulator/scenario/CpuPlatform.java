@@ -28,10 +28,8 @@ public enum CpuPlatform {
   /** Returns the platform for {@code linux/arm64}, or for a name that {@code uname -m} prints. */
   public static Optional<CpuPlatform> named(String word) {
     return Stream.of(values())
-        .filter(
-            one ->
-                List.of(one.toString(), one.architecture + one.variant, one.kernelName)
-                    .contains(word))
+        .filter(one ->
+            List.of(one.toString(), one.architecture + one.variant, one.kernelName).contains(word))
         .findFirst();
   }
 

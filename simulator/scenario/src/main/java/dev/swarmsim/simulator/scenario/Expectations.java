@@ -67,11 +67,10 @@ public record Expectations(
       long deadline = wait.afterNanos + wait.withinNanos;
       Optional<During> rest =
           spans.stream()
-              .filter(
-                  span ->
-                      span.line == wait.line
-                          && span.fromNanos == deadline
-                          && span.that.equals(wait.that))
+              .filter(span ->
+                  span.line == wait.line
+                      && span.fromNanos == deadline
+                      && span.that.equals(wait.that))
               .findFirst();
       rest.ifPresent(spans::remove);
       Claim.Form form = rest.isPresent() ? Claim.Form.SETTLES : Claim.Form.EVENTUALLY;

@@ -184,10 +184,9 @@ public final class OrchestratorProfile {
    */
   public void require(Capability capability, String subject) {
     refusal(capability, subject)
-        .ifPresent(
-            refusal -> {
-              throw new MissingCapabilityException(refusal);
-            });
+        .ifPresent(refusal -> {
+          throw new MissingCapabilityException(refusal);
+        });
   }
 
   /**

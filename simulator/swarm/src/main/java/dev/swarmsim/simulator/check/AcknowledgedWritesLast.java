@@ -213,13 +213,12 @@ final class AcknowledgedWritesLast implements StepCheck {
       if (object.isAcknowledged()) {
         object
             .missingIn(commit.store())
-            .ifPresent(
-                lack ->
-                    lost(
-                        commit.timeNanos(),
-                        object.lastIndex(),
-                        "%s was acknowledged, but the new leader %s has a store that %s"
-                            .formatted(object.acknowledged(), commit.node(), lack)));
+            .ifPresent(lack ->
+                lost(
+                    commit.timeNanos(),
+                    object.lastIndex(),
+                    "%s was acknowledged, but the new leader %s has a store that %s"
+                        .formatted(object.acknowledged(), commit.node(), lack)));
       }
     }
   }

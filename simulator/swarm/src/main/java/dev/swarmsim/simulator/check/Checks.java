@@ -266,14 +266,13 @@ public final class Checks {
    * Dispatches a connectivity change or the end of the run. Each group sees only its own managers.
    */
   public void worldChanged(Connectivity connectivity) {
-    groups.forEach(
-        (name, group) -> {
-          var own =
-              new GroupConnectivity(
-                  connectivity, node -> groups.size() == 1 || name.equals(groupByNode.get(node)));
-          group.history.raftChecks().changed(own);
-          group.checks.forEach(check -> check.worldChanged(own));
-        });
+    groups.forEach((name, group) -> {
+      var own =
+          new GroupConnectivity(
+              connectivity, node -> groups.size() == 1 || name.equals(groupByNode.get(node)));
+      group.history.raftChecks().changed(own);
+      group.checks.forEach(check -> check.worldChanged(own));
+    });
   }
 
   /** Connectivity restricted to the managers of one Raft group. */

@@ -80,12 +80,11 @@ final class Discrepancies {
       return List.of();
     }
     return byService.values().stream()
-        .flatMap(
-            ofService ->
-                ofService.values().stream()
-                    .filter(open -> tooEarly.test(open.timer.startNanos))
-                    .map(Discrepancy::text)
-                    .sorted())
+        .flatMap(ofService ->
+            ofService.values().stream()
+                .filter(open -> tooEarly.test(open.timer.startNanos))
+                .map(Discrepancy::text)
+                .sorted())
         .toList();
   }
 }

@@ -47,10 +47,9 @@ final class EndpointConflicts {
       if (peer.state().alive() && !peer.id().equals(container.id())) {
         endpoints.apply(peer).stream()
             .filter(own::contains)
-            .map(
-                shared ->
-                    "container %s on %s shares %s with container %s"
-                        .formatted(container.name(), event.node(), shared, peer.name()))
+            .map(shared ->
+                "container %s on %s shares %s with container %s"
+                    .formatted(container.name(), event.node(), shared, peer.name()))
             .forEach(text -> violations.accept(new Violation(check, event.timeNanos(), text)));
       }
     }
@@ -58,13 +57,12 @@ final class EndpointConflicts {
 
   private static List<String> ports(Container container) {
     return container.hostPorts().stream()
-        .map(
-            port ->
-                "host port "
-                    + (port.getHostIp().isEmpty() ? "" : port.getHostIp() + ":")
-                    + port.getPublishedPort()
-                    + "/"
-                    + port.getProtocol())
+        .map(port ->
+            "host port "
+                + (port.getHostIp().isEmpty() ? "" : port.getHostIp() + ":")
+                + port.getPublishedPort()
+                + "/"
+                + port.getProtocol())
         .toList();
   }
 

@@ -28,17 +28,15 @@ final class NoOvercommit extends StoreCheck {
         event ->
             assigned(event)
                 .filter(task -> task.getSpec().getReservations().getSerializedSize() > 0)
-                .ifPresent(
-                    task ->
-                        newcomers
-                            .computeIfAbsent(task.getNodeId(), id -> Resources.newBuilder())
-                            .mergeFrom(task.getSpec().getReservations())));
-    newcomers.forEach(
-        (nodeId, reserved) ->
-            commit
-                .store()
-                .get(ObjectKind.NODE, nodeId)
-                .ifPresent(node -> check(commit, node, reserved.build())));
+                .ifPresent(task ->
+                    newcomers
+                        .computeIfAbsent(task.getNodeId(), id -> Resources.newBuilder())
+                        .mergeFrom(task.getSpec().getReservations())));
+    newcomers.forEach((nodeId, reserved) ->
+        commit
+            .store()
+            .get(ObjectKind.NODE, nodeId)
+            .ifPresent(node -> check(commit, node, reserved.build())));
   }
 
   private void check(StoreCommit commit, Node node, Resources newcomers) {

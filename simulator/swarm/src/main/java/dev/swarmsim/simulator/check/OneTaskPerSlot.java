@@ -37,16 +37,15 @@ final class OneTaskPerSlot extends StoreCheck {
     places
         .of(service.getId())
         .contested()
-        .forEach(
-            (place, ids) ->
-                report(
-                    commit,
-                    "service %s has %d competing desired tasks in %s: %s"
-                        .formatted(
-                            service.getSpec().getAnnotations().getName(),
-                            ids.size(),
-                            place,
-                            String.join(", ", new TreeSet<>(ids)))));
+        .forEach((place, ids) ->
+            report(
+                commit,
+                "service %s has %d competing desired tasks in %s: %s"
+                    .formatted(
+                        service.getSpec().getAnnotations().getName(),
+                        ids.size(),
+                        place,
+                        String.join(", ", new TreeSet<>(ids)))));
   }
 
   private static boolean startsFirst(Service service) {

@@ -84,10 +84,9 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
     }
     // The leader has a minute, plus the time to drain its write queue.
     for (String text :
-        discrepancies.overdue(
-            since ->
-                commit.timeNanos() - since > TIMEOUT_NANOS
-                    && backlog.emptySince(since + TIMEOUT_NANOS))) {
+        discrepancies.overdue(since ->
+            commit.timeNanos() - since > TIMEOUT_NANOS
+                && backlog.emptySince(since + TIMEOUT_NANOS))) {
       report(commit, text + " for a minute");
     }
     for (StoreEvent<?> event : commit.events()) {

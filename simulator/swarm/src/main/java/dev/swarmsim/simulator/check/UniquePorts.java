@@ -33,12 +33,11 @@ final class UniquePorts extends StoreCheck {
     return change
         .after()
         .filter(after -> after.getEndpoint().getPortsCount() > 0)
-        .filter(
-            after ->
-                change
-                    .before()
-                    .filter(before -> before.getEndpoint().equals(after.getEndpoint()))
-                    .isEmpty())
+        .filter(after ->
+            change
+                .before()
+                .filter(before -> before.getEndpoint().equals(after.getEndpoint()))
+                .isEmpty())
         .isPresent();
   }
 

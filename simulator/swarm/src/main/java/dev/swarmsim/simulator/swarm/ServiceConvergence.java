@@ -53,13 +53,12 @@ final class ServiceConvergence {
     return desired.stream()
         .filter(task -> !explained(task, service, tasks, nowNanos))
         .findFirst()
-        .map(
-            task ->
-                "service %s has not converged: a task with desired state %s is %s"
-                    .formatted(
-                        service.getSpec().getAnnotations().getName(),
-                        task.getDesiredState(),
-                        task.getStatus().getState()));
+        .map(task ->
+            "service %s has not converged: a task with desired state %s is %s"
+                .formatted(
+                    service.getSpec().getAnnotations().getName(),
+                    task.getDesiredState(),
+                    task.getStatus().getState()));
   }
 
   private static boolean keepsTasksAlive(Service service) {

@@ -56,9 +56,7 @@ record ServiceEventRelay(Consumer<WorkloadEvent> listener) implements SwarmObser
         .store()
         .get(ObjectKind.SERVICE, serviceId)
         .map(ObjectKind.SERVICE::name)
-        .ifPresent(
-            name ->
-                listener.accept(
-                    new WorkloadEvent(commit.timeNanos(), name, unit, reason, warning)));
+        .ifPresent(name ->
+            listener.accept(new WorkloadEvent(commit.timeNanos(), name, unit, reason, warning)));
   }
 }

@@ -144,20 +144,19 @@ final class ServiceStatus implements WorkloadStatus {
     }
     changed.clear();
     var result = new ArrayList<Line>();
-    entered.forEach(
-        (state, names) -> {
-          windowEndNanos = Math.min(windowEndNanos, timeNanos + WINDOW_NANOS);
-          if (lines >= MAX_LINES) {
-            omitted += names.size();
-          } else {
-            List<String> texts =
-                names.size() > MAX_NAMES
-                    ? List.of(several(names, state.text))
-                    : names.stream().map(name -> one(name, state.text)).toList();
-            texts.forEach(text -> result.add(new Line(state == State.WHOLE, text)));
-            lines += texts.size();
-          }
-        });
+    entered.forEach((state, names) -> {
+      windowEndNanos = Math.min(windowEndNanos, timeNanos + WINDOW_NANOS);
+      if (lines >= MAX_LINES) {
+        omitted += names.size();
+      } else {
+        List<String> texts =
+            names.size() > MAX_NAMES
+                ? List.of(several(names, state.text))
+                : names.stream().map(name -> one(name, state.text)).toList();
+        texts.forEach(text -> result.add(new Line(state == State.WHOLE, text)));
+        lines += texts.size();
+      }
+    });
     return result;
   }
 

@@ -130,11 +130,10 @@ public final class SwarmCluster implements SimCluster {
             .options(SwarmOption.Loops.class)
             .findFirst()
             .map(SwarmOption.Loops::factories)
-            .orElseGet(
-                () ->
-                    setup.explains()
-                        ? OrchestratorLoops.all(reasons::placed)
-                        : OrchestratorLoops.all());
+            .orElseGet(() ->
+                setup.explains()
+                    ? OrchestratorLoops.all(reasons::placed)
+                    : OrchestratorLoops.all());
     return WorldPlan.of(
         scenario,
         setup.seed(),
@@ -292,11 +291,10 @@ public final class SwarmCluster implements SimCluster {
           }
         });
     RunningTasks running = world.machines().running();
-    running.listen(
-        (service, by) -> {
-          beforeChange.run();
-          status.containersChanged(service, by, running.healthy(service));
-        });
+    running.listen((service, by) -> {
+      beforeChange.run();
+      status.containersChanged(service, by, running.healthy(service));
+    });
     return Optional.of(status);
   }
 

@@ -49,23 +49,21 @@ final class SwarmMetrics {
       cluster.containers().engine(node).ifPresent(engine -> infos.put(node, engine.info()));
     }
     out.family("swarm_node_manager", "gauge", "Whether this node is a manager or not");
-    infos.forEach(
-        (node, info) ->
-            out.line("swarm_node_manager", label("node", node), info.manager() ? 1 : 0));
+    infos.forEach((node, info) ->
+        out.line("swarm_node_manager", label("node", node), info.manager() ? 1 : 0));
     out.family("swarm_node_info", "gauge", "Information related to the swarm");
-    infos.forEach(
-        (node, info) -> {
-          if (!info.nodeId().isEmpty()) {
-            out.line(
-                "swarm_node_info",
-                String.join(
-                    ",",
-                    label("node", node),
-                    label("node_id", info.nodeId()),
-                    label("swarm_id", info.clusterId().orElse(""))),
-                1);
-          }
-        });
+    infos.forEach((node, info) -> {
+      if (!info.nodeId().isEmpty()) {
+        out.line(
+            "swarm_node_info",
+            String.join(
+                ",",
+                label("node", node),
+                label("node_id", info.nodeId()),
+                label("swarm_id", info.clusterId().orElse(""))),
+            1);
+      }
+    });
   }
 
   private void objects() {

@@ -238,11 +238,10 @@ final class Backups {
     MemberOpener.replace(machine, id, moved(copy.log(), id, machine.address()));
     List<Peer> managers =
         copy.node().managers().stream()
-            .map(
-                peer ->
-                    peer.getAddress().equals(copy.address())
-                        ? peer.toBuilder().setAddress(machine.address()).build()
-                        : peer)
+            .map(peer ->
+                peer.getAddress().equals(copy.address())
+                    ? peer.toBuilder().setAddress(machine.address()).build()
+                    : peer)
             .toList();
     String group = isCurrent(copy, machine) ? copy.node().group() : groups.restore(id);
     if (!group.equals(copy.node().group())) {
@@ -262,9 +261,8 @@ final class Backups {
     UnaryOperator<List<Member>> members =
         all ->
             all.stream()
-                .map(
-                    member ->
-                        member.id().equals(id) ? new Member(id, address, member.name()) : member)
+                .map(member ->
+                    member.id().equals(id) ? new Member(id, address, member.name()) : member)
                 .toList();
     UnaryOperator<Configuration> change =
         old ->
@@ -279,12 +277,11 @@ final class Backups {
         log.snapshot()
             .map(old -> new Snapshot(old.last(), change.apply(old.configuration()), old.data())),
         log.entries().stream()
-            .map(
-                entry ->
-                    entry.payload() instanceof Entry.Membership(var old)
-                        ? new Entry(
-                            entry.index(), entry.term(), new Entry.Membership(change.apply(old)))
-                        : entry)
+            .map(entry ->
+                entry.payload() instanceof Entry.Membership(var old)
+                    ? new Entry(
+                        entry.index(), entry.term(), new Entry.Membership(change.apply(old)))
+                    : entry)
             .toList());
   }
 

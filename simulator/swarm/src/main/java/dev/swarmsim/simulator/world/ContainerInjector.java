@@ -100,15 +100,13 @@ final class ContainerInjector {
             set.accept(lifecycle, true);
           }
         });
-    injection.onEnd(
-        () ->
-            hit.forEach(
-                (lifecycle, place) -> {
-                  if (lifecycle.runs()) {
-                    set.accept(lifecycle, false);
-                    injection.log(place + " " + ends);
-                  }
-                }));
+    injection.onEnd(() ->
+        hit.forEach((lifecycle, place) -> {
+          if (lifecycle.runs()) {
+            set.accept(lifecycle, false);
+            injection.log(place + " " + ends);
+          }
+        }));
   }
 
   private void each(

@@ -50,12 +50,11 @@ record ImportedOrchestrator(ControlLoop loop, Transactor transactor) implements 
     loop.committed(
         nowNanos,
         events.stream()
-            .filter(
-                event ->
-                    event
-                        .about(ObjectKind.NODE)
-                        .filter(ImportedOrchestrator::isFirstRegistration)
-                        .isEmpty())
+            .filter(event ->
+                event
+                    .about(ObjectKind.NODE)
+                    .filter(ImportedOrchestrator::isFirstRegistration)
+                    .isEmpty())
             .toList());
   }
 

@@ -183,14 +183,12 @@ final class ImportedStart {
   /** Starts an election as a leadership transfer does, without the election timeout. */
   private void elect(Manager manager) {
     membersByNodeId.values().stream()
-        .filter(
-            other ->
-                !other.id().equals(manager.id()) && world.machines().at(other.address()).powered())
+        .filter(other ->
+            !other.id().equals(manager.id()) && world.machines().at(other.address()).powered())
         .findFirst()
-        .ifPresent(
-            other ->
-                manager.received(
-                    other.address(),
-                    new RaftEnvelope(other.id(), manager.id(), new Message.TimeoutNow(TERM))));
+        .ifPresent(other ->
+            manager.received(
+                other.address(),
+                new RaftEnvelope(other.id(), manager.id(), new Message.TimeoutNow(TERM))));
   }
 }

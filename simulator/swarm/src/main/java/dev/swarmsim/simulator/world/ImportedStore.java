@@ -33,10 +33,9 @@ final class ImportedStore {
     StoreSnapshot.Builder all = file.objects().toBuilder();
     long shift = nowNanos - file.capture().capturedNanos();
     metas(all)
-        .forEach(
-            meta ->
-                meta.setCreatedAt(meta.getCreatedAt() + shift)
-                    .setUpdatedAt(meta.getUpdatedAt() + shift));
+        .forEach(meta ->
+            meta.setCreatedAt(meta.getCreatedAt() + shift)
+                .setUpdatedAt(meta.getUpdatedAt() + shift));
     all.getTasksBuilderList()
         .forEach(
             task -> task.getStatusBuilder().setTimestamp(task.getStatus().getTimestamp() + shift));

@@ -56,9 +56,8 @@ final class ImportedSwarm implements Bootstrap {
     return file.objects().getNodesList().stream()
         .filter(file::isUp)
         .flatMap(node -> store.get(ObjectKind.NODE, node.getId()).stream())
-        .allMatch(
-            node ->
-                node.getStatus().getState() == NodeStatus.State.READY
-                    && !node.getDescription().getRootDigest().isEmpty());
+        .allMatch(node ->
+            node.getStatus().getState() == NodeStatus.State.READY
+                && !node.getDescription().getRootDigest().isEmpty());
   }
 }

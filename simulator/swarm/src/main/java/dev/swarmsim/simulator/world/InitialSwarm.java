@@ -120,11 +120,10 @@ public final class InitialSwarm implements Bootstrap {
   private CompletableFuture<Void> allReady() {
     return nodes()
         .exceptionallyCompose(InitialSwarm::explained)
-        .thenCompose(
-            nodes ->
-                nodes.stream().allMatch(InitialSwarm::isReady)
-                    ? CompletableFuture.completedFuture(null)
-                    : world.sleep(POLL_NANOS).thenCompose(done -> allReady()));
+        .thenCompose(nodes ->
+            nodes.stream().allMatch(InitialSwarm::isReady)
+                ? CompletableFuture.completedFuture(null)
+                : world.sleep(POLL_NANOS).thenCompose(done -> allReady()));
   }
 
   private CompletableFuture<List<Node>> nodes() {
@@ -238,12 +237,11 @@ public final class InitialSwarm implements Bootstrap {
         .get()
         .swarmJoin(SwarmJoin.at(manager, token))
         .<Void>thenApply(role -> null)
-        .exceptionallyCompose(
-            failure ->
-                cause(failure) instanceof EngineException
-                        || cause(failure) instanceof EngineLostException
-                    ? joinLater(node, token, tries)
-                    : CompletableFuture.failedFuture(cause(failure)));
+        .exceptionallyCompose(failure ->
+            cause(failure) instanceof EngineException
+                    || cause(failure) instanceof EngineLostException
+                ? joinLater(node, token, tries)
+                : CompletableFuture.failedFuture(cause(failure)));
   }
 
   private CompletableFuture<Void> joinLater(NodePlan node, String token, int tries) {
@@ -266,28 +264,25 @@ public final class InitialSwarm implements Bootstrap {
   private CompletableFuture<Void> label(NodePlan plan) {
     String nodeId = world.engine(plan.name()).map(engine -> engine.info().nodeId()).orElse("");
     return nodes()
-        .thenCompose(
-            nodes -> {
-              Node node =
-                  nodes.stream()
-                      .filter(known -> known.getId().equals(nodeId))
-                      .findFirst()
-                      .orElseThrow(
-                          () ->
-                              new Failed(
-                                  plan.name()
-                                      + " was lost before it got its labels; start faults later"));
-              NodeSpec.Builder spec = node.getSpec().toBuilder();
-              spec.getAnnotationsBuilder().putAllLabels(plan.labels());
-              return first.control(
-                  ControlRequest.newBuilder()
-                      .setUpdateNode(
-                          ControlRequest.UpdateNode.newBuilder()
-                              .setId(nodeId)
-                              .setVersion(node.getMeta().getVersion())
-                              .setSpec(spec))
-                      .build());
-            })
+        .thenCompose(nodes -> {
+          Node node =
+              nodes.stream()
+                  .filter(known -> known.getId().equals(nodeId))
+                  .findFirst()
+                  .orElseThrow(() ->
+                      new Failed(
+                          plan.name() + " was lost before it got its labels; start faults later"));
+          NodeSpec.Builder spec = node.getSpec().toBuilder();
+          spec.getAnnotationsBuilder().putAllLabels(plan.labels());
+          return first.control(
+              ControlRequest.newBuilder()
+                  .setUpdateNode(
+                      ControlRequest.UpdateNode.newBuilder()
+                          .setId(nodeId)
+                          .setVersion(node.getMeta().getVersion())
+                          .setSpec(spec))
+                  .build());
+        })
         .<Void>thenApply(reply -> null)
         .exceptionallyCompose(failure -> againIfOutOfSequence(plan, failure));
   }

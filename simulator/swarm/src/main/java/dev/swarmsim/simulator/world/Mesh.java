@@ -158,10 +158,9 @@ public final class Mesh {
         Gossip.serving(machine).stream()
             .filter(own -> (Dns.containerName(own) + ".").startsWith(asker + "."))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "no container of " + asker + " runs on " + node + " to resolve the name"));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "no container of " + asker + " runs on " + node + " to resolve the name"));
     return Dns.resolve(gossip.known(machine).stream().map(Gossip.Known::task).toList(), task, name);
   }
 }

@@ -47,10 +47,8 @@ final class NetworkTroubles {
     for (PacketRule rule : underlay.filters().firewalls()) {
       List<String> managers =
           rule.targets().stream()
-              .filter(
-                  name ->
-                      machines.named(name).isManager()
-                          && machines.named(name).port() == rule.value())
+              .filter(name ->
+                  machines.named(name).isManager() && machines.named(name).port() == rule.value())
               .toList();
       if (!managers.isEmpty()) {
         found.add(
@@ -71,18 +69,16 @@ final class NetworkTroubles {
   List<Trouble> ofPorts(Collection<Task> tasks) {
     return underlay.filters().firewalls().stream()
         .filter(rule -> !rule.targets().isEmpty())
-        .filter(
-            rule ->
-                tasks.stream()
-                    .flatMap(task -> task.getEndpoint().getPortsList().stream())
-                    .anyMatch(port -> port.getPublishedPort() == rule.value()))
-        .map(
-            rule ->
-                new Trouble(
-                    "connections to the published port %s of %s time out"
-                        .formatted(rule.value(), names(rule.targets())),
-                    closed(rule),
-                    "open the port"))
+        .filter(rule ->
+            tasks.stream()
+                .flatMap(task -> task.getEndpoint().getPortsList().stream())
+                .anyMatch(port -> port.getPublishedPort() == rule.value()))
+        .map(rule ->
+            new Trouble(
+                "connections to the published port %s of %s time out"
+                    .formatted(rule.value(), names(rule.targets())),
+                closed(rule),
+                "open the port"))
         .toList();
   }
 
@@ -97,42 +93,40 @@ final class NetworkTroubles {
         machines.all().stream()
             .filter(machine -> machine.powered() && machine.saved().isPresent())
             .toList();
-    users.forEach(
-        (network, own) -> {
-          if (underlay.filters().firewalls().isEmpty()
-              && underlay.filters().mtus().isEmpty()
-              && members.stream().allMatch(machine -> underlay.misdirected(machine).isEmpty())) {
-            return;
+    users.forEach((network, own) -> {
+      if (underlay.filters().firewalls().isEmpty()
+          && underlay.filters().mtus().isEmpty()
+          && members.stream().allMatch(machine -> underlay.misdirected(machine).isEmpty())) {
+        return;
+      }
+      List<Machine> others =
+          members.stream()
+              .filter(machine ->
+                  Networks.isIngress(network)
+                      || SwarmSoftware.overlaysInUse(machine).stream()
+                          .anyMatch(used -> used.getId().equals(network.getId())))
+              .toList();
+      var firewalls = new LinkedHashSet<PacketRule>();
+      var mtus = new LinkedHashSet<PacketRule>();
+      var misdirected = new LinkedHashSet<Machine>();
+      for (Machine one : own) {
+        for (Machine other : others) {
+          if (one != other) {
+            gossipFirewall(one, other)
+                .or(() -> gossipFirewall(other, one))
+                .ifPresent(firewalls::add);
+            underlay.firewallOnDataPath(one, other).ifPresent(firewalls::add);
+            underlay.mtuInTheWay(one, other, network, Integer.MAX_VALUE).ifPresent(mtus::add);
+            Stream.of(one, other)
+                .filter(end -> underlay.misdirected(end).isPresent())
+                .forEach(misdirected::add);
           }
-          List<Machine> others =
-              members.stream()
-                  .filter(
-                      machine ->
-                          Networks.isIngress(network)
-                              || SwarmSoftware.overlaysInUse(machine).stream()
-                                  .anyMatch(used -> used.getId().equals(network.getId())))
-                  .toList();
-          var firewalls = new LinkedHashSet<PacketRule>();
-          var mtus = new LinkedHashSet<PacketRule>();
-          var misdirected = new LinkedHashSet<Machine>();
-          for (Machine one : own) {
-            for (Machine other : others) {
-              if (one != other) {
-                gossipFirewall(one, other)
-                    .or(() -> gossipFirewall(other, one))
-                    .ifPresent(firewalls::add);
-                underlay.firewallOnDataPath(one, other).ifPresent(firewalls::add);
-                underlay.mtuInTheWay(one, other, network, Integer.MAX_VALUE).ifPresent(mtus::add);
-                Stream.of(one, other)
-                    .filter(end -> underlay.misdirected(end).isPresent())
-                    .forEach(misdirected::add);
-              }
-            }
-          }
-          firewalls.forEach(rule -> found.add(ofFirewall(rule)));
-          mtus.forEach(rule -> found.add(ofMtu(rule, network)));
-          misdirected.forEach(machine -> found.add(ofDataPath(machine)));
-        });
+        }
+      }
+      firewalls.forEach(rule -> found.add(ofFirewall(rule)));
+      mtus.forEach(rule -> found.add(ofMtu(rule, network)));
+      misdirected.forEach(machine -> found.add(ofDataPath(machine)));
+    });
     return List.copyOf(found);
   }
 

@@ -33,12 +33,11 @@ public final class OngoingFaults {
 
   public Ongoing begin(Ongoing fault) {
     var injection = new Injection(faults.infrastructure());
-    injection.watch(
-        () ->
-            Stream.of(fault.effect().get())
-                .filter(text -> !text.isEmpty())
-                .<FaultEffect>map(Described::new)
-                .toList());
+    injection.watch(() ->
+        Stream.of(fault.effect().get())
+            .filter(text -> !text.isEmpty())
+            .<FaultEffect>map(Described::new)
+            .toList());
     injection.onEnd(fault.ends());
     begun.put(fault, new ActiveFaults.Active(fault.id(), fault.what(), fault.heals(), injection));
     faults.active().add(begun.get(fault));

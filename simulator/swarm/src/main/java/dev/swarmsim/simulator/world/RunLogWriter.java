@@ -78,24 +78,21 @@ final class RunLogWriter {
     event
         .before()
         .filter(node -> node.getSpec().getAvailability() != after.getSpec().getAvailability())
-        .ifPresent(
-            node ->
-                log(
-                    timeNanos,
-                    Topic.NODE,
-                    hostname(after),
-                    "is set to "
-                        + after.getSpec().getAvailability().name().toLowerCase(Locale.ROOT)));
+        .ifPresent(node ->
+            log(
+                timeNanos,
+                Topic.NODE,
+                hostname(after),
+                "is set to " + after.getSpec().getAvailability().name().toLowerCase(Locale.ROOT)));
     event
         .before()
         .filter(node -> node.getRole() != after.getRole())
-        .ifPresent(
-            node ->
-                log(
-                    timeNanos,
-                    Topic.NODE,
-                    hostname(after),
-                    "is now a " + after.getRole().name().toLowerCase(Locale.ROOT)));
+        .ifPresent(node ->
+            log(
+                timeNanos,
+                Topic.NODE,
+                hostname(after),
+                "is now a " + after.getRole().name().toLowerCase(Locale.ROOT)));
   }
 
   private void task(long timeNanos, StoreEvent<Task> event, StoreView store) {

@@ -311,11 +311,10 @@ public class SimWorld implements Connectivity, Environment {
       return false;
     }
     return group.stream()
-        .allMatch(
-            one ->
-                !machine(one).hasMoved()
-                    && daemon(one).filter(running -> running.membership().isLocked()).isEmpty()
-                    && group.stream().allMatch(other -> daemons.tls().trust(one, other)));
+        .allMatch(one ->
+            !machine(one).hasMoved()
+                && daemon(one).filter(running -> running.membership().isLocked()).isEmpty()
+                && group.stream().allMatch(other -> daemons.tls().trust(one, other)));
   }
 
   @Override

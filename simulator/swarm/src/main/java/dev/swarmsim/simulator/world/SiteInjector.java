@@ -64,11 +64,8 @@ final class SiteInjector {
             .toList();
     if (rule.value() == Underlay.GOSSIP_PORT) {
       return Optional.of("gossip")
-          .filter(
-              gossip ->
-                  !links(rule)
-                      .intersection(filtered.none().addBetween(members, members))
-                      .isEmpty());
+          .filter(gossip ->
+              !links(rule).intersection(filtered.none().addBetween(members, members)).isEmpty());
     }
     boolean ofData =
         members.stream()

@@ -201,9 +201,8 @@ public final class Troubles {
 
   /** Returns what disturbs the networks and ports of a service's running containers now. */
   public List<Trouble> ofService(String name) {
-    return ofTraffic(
-        container ->
-            !container.isOwn() && container.task().getServiceAnnotations().getName().equals(name));
+    return ofTraffic(container ->
+        !container.isOwn() && container.task().getServiceAnnotations().getName().equals(name));
   }
 
   private List<Trouble> ofTraffic(Predicate<Container> chosen) {
@@ -217,13 +216,12 @@ public final class Troubles {
           container.task().getNetworksList().stream()
               .map(NetworkAttachment::getNetwork)
               .filter(one -> Networks.OVERLAY.equals(one.getDriverState().getName()))
-              .forEach(
-                  one ->
-                      users
-                          .computeIfAbsent(
-                              byId.computeIfAbsent(one.getId(), id -> one),
-                              first -> new LinkedHashSet<>())
-                          .add(machine));
+              .forEach(one ->
+                  users
+                      .computeIfAbsent(
+                          byId.computeIfAbsent(one.getId(), id -> one),
+                          first -> new LinkedHashSet<>())
+                      .add(machine));
         }
       }
     }
@@ -241,9 +239,8 @@ public final class Troubles {
     for (Machine machine : world.machines().all()) {
       machine
           .saved()
-          .ifPresent(
-              node ->
-                  byNodeId.computeIfAbsent(node.nodeId(), id -> new ArrayList<>()).add(machine));
+          .ifPresent(node ->
+              byNodeId.computeIfAbsent(node.nodeId(), id -> new ArrayList<>()).add(machine));
     }
     return task ->
         byNodeId.getOrDefault(task.getNodeId(), List.of()).stream()
@@ -282,11 +279,10 @@ public final class Troubles {
     return lifecycle
         .memoryKill()
         .map(kill -> ofMemory(machine, kill))
-        .or(
-            () ->
-                Optional.of(container)
-                    .filter(Container::oomKilled)
-                    .map(killed -> ofLimit(machine, killed)));
+        .or(() ->
+            Optional.of(container)
+                .filter(Container::oomKilled)
+                .map(killed -> ofLimit(machine, killed)));
   }
 
   private static Trouble ofPlatform(String effect, Machine machine, String image) {

@@ -145,12 +145,11 @@ public final class WorldFacts extends KeptFacts {
   public int workers() {
     // As in docker node ls, a machine that has left or joined again keeps its old entry.
     return store()
-        .map(
-            store ->
-                (int)
-                    store.all(ObjectKind.NODE).stream()
-                        .filter(node -> node.getRole() == NodeSpec.Role.WORKER)
-                        .count())
+        .map(store ->
+            (int)
+                store.all(ObjectKind.NODE).stream()
+                    .filter(node -> node.getRole() == NodeSpec.Role.WORKER)
+                    .count())
         .orElseGet(() -> targets.workers().size());
   }
 
@@ -226,9 +225,8 @@ public final class WorldFacts extends KeptFacts {
     Store store = store().orElseThrow();
     return store
         .get(ObjectKind.TASK, taskId)
-        .filter(
-            task ->
-                !Outdated.isOutdated(service, task, store.get(ObjectKind.NODE, task.getNodeId())))
+        .filter(task ->
+            !Outdated.isOutdated(service, task, store.get(ObjectKind.NODE, task.getNodeId())))
         .isPresent();
   }
 
@@ -257,15 +255,14 @@ public final class WorldFacts extends KeptFacts {
 
   public Optional<WorkloadSetup> setupOf(String name) {
     return service(name)
-        .map(
-            service -> {
-              List<String> test =
-                  service.getSpec().getTask().getContainer().getHealthCheck().getTestList();
-              return new WorkloadSetup(
-                  "service update --detach --force " + name,
-                  test.isEmpty() || test.getFirst().equals("NONE") ? 0 : 1,
-                  false);
-            });
+        .map(service -> {
+          List<String> test =
+              service.getSpec().getTask().getContainer().getHealthCheck().getTestList();
+          return new WorkloadSetup(
+              "service update --detach --force " + name,
+              test.isEmpty() || test.getFirst().equals("NONE") ? 0 : 1,
+              false);
+        });
   }
 
   @Override
@@ -301,14 +298,13 @@ public final class WorldFacts extends KeptFacts {
   @Override
   public NodeState node(String name) {
     return object(name)
-        .map(
-            node ->
-                switch (node.getStatus().getState()) {
-                  case UNKNOWN, UNRECOGNIZED -> NodeState.UNKNOWN;
-                  case DOWN -> NodeState.DOWN;
-                  case READY -> NodeState.READY;
-                  case DISCONNECTED -> NodeState.DISCONNECTED;
-                })
+        .map(node ->
+            switch (node.getStatus().getState()) {
+              case UNKNOWN, UNRECOGNIZED -> NodeState.UNKNOWN;
+              case DOWN -> NodeState.DOWN;
+              case READY -> NodeState.READY;
+              case DISCONNECTED -> NodeState.DISCONNECTED;
+            })
         .orElse(NodeState.NONE);
   }
 

@@ -62,9 +62,8 @@ final class Convergence {
 
   private boolean allConverged() {
     return view()
-        .filter(
-            view ->
-                view.all(ObjectKind.SERVICE).stream().allMatch(service -> converged(view, service)))
+        .filter(view ->
+            view.all(ObjectKind.SERVICE).stream().allMatch(service -> converged(view, service)))
         .isPresent();
   }
 
@@ -81,10 +80,9 @@ final class Convergence {
     String image = service.getSpec().getTask().getContainer().getImage();
     boolean run =
         desired.stream()
-            .allMatch(
-                task ->
-                    task.getStatus().getState() == TaskState.RUNNING
-                        && task.getSpec().getContainer().getImage().equals(image));
+            .allMatch(task ->
+                task.getStatus().getState() == TaskState.RUNNING
+                    && task.getSpec().getContainer().getImage().equals(image));
     boolean enough =
         !service.getSpec().hasReplicated()
             || desired.size() == service.getSpec().getReplicated().getReplicas();

@@ -189,17 +189,15 @@ class RecordedTimingsTest {
 
   private static Map<String, List<Double>> simulate() {
     var simulated = new TreeMap<String, List<Double>>();
-    TimingTrials.ALL.forEach(
-        (trial, play) -> {
-          for (long seed = 1; seed <= SEEDS; seed++) {
-            play.apply(seed)
-                .forEach(
-                    (what, seconds) ->
-                        simulated
-                            .computeIfAbsent(key(trial, what), unseen -> new ArrayList<>())
-                            .add(seconds));
-          }
-        });
+    TimingTrials.ALL.forEach((trial, play) -> {
+      for (long seed = 1; seed <= SEEDS; seed++) {
+        play.apply(seed)
+            .forEach((what, seconds) ->
+                simulated
+                    .computeIfAbsent(key(trial, what), unseen -> new ArrayList<>())
+                    .add(seconds));
+      }
+    });
     simulated.values().forEach(times -> times.sort(null));
     return simulated;
   }

@@ -105,12 +105,11 @@ final class TimedSwarm {
     var seen = new TreeMap<String, Double>();
     while (seen.size() < conditions.size()) {
       double passed = (stage.nowNanos() - startNanos) / NANOS_PER_SECOND;
-      conditions.forEach(
-          (what, condition) -> {
-            if (!seen.containsKey(what) && condition.getAsBoolean()) {
-              seen.put(what, passed);
-            }
-          });
+      conditions.forEach((what, condition) -> {
+        if (!seen.containsKey(what) && condition.getAsBoolean()) {
+          seen.put(what, passed);
+        }
+      });
       if (passed > LIMIT_SECONDS) {
         throw new AssertionError("of " + conditions.keySet() + " only " + seen + " came about");
       }
@@ -129,10 +128,9 @@ final class TimedSwarm {
 
   boolean isState(String node, NodeStatus.State state) {
     return nodes().stream()
-        .anyMatch(
-            known ->
-                known.getDescription().getHostname().equals(node)
-                    && known.getStatus().getState() == state);
+        .anyMatch(known ->
+            known.getDescription().getHostname().equals(node)
+                && known.getStatus().getState() == state);
   }
 
   /** Whether every node but that one is ready, as the newest leader sees it. */
@@ -162,9 +160,8 @@ final class TimedSwarm {
             .map(Node::getId)
             .toList();
     return store().map(view -> view.all(ObjectKind.TASK)).orElse(List.of()).stream()
-        .anyMatch(
-            task ->
-                ids.contains(task.getNodeId()) && task.getStatus().getState() == TaskState.RUNNING);
+        .anyMatch(task ->
+            ids.contains(task.getNodeId()) && task.getStatus().getState() == TaskState.RUNNING);
   }
 
   /** How many managers are reachable members. */
@@ -206,21 +203,19 @@ final class TimedSwarm {
 
   private static boolean namesAnother(ControlReply reply, String old) {
     return reply.getNodes().getNodesList().stream()
-        .anyMatch(
-            known ->
-                known.getManagerStatus().getLeader()
-                    && !known.getDescription().getHostname().equals(old));
+        .anyMatch(known ->
+            known.getManagerStatus().getLeader()
+                && !known.getDescription().getHostname().equals(old));
   }
 
   private CompletableFuture<ControlReply> ask(String node) {
     return world()
         .engine(node)
-        .map(
-            engine ->
-                engine.control(
-                    ControlRequest.newBuilder()
-                        .setListNodes(ControlRequest.ListNodes.getDefaultInstance())
-                        .build()))
+        .map(engine ->
+            engine.control(
+                ControlRequest.newBuilder()
+                    .setListNodes(ControlRequest.ListNodes.getDefaultInstance())
+                    .build()))
         .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("off")));
   }
 }

@@ -124,16 +124,14 @@ public class TCompletableFuture<T> implements TCompletionStage<T>, TFuture<T> {
 
   public <U> TCompletableFuture<U> thenApplyAsync(Function<T, U> function, Executor executor) {
     boolean waits = !done;
-    return onSuccess(
-        next ->
-            executor.execute(
-                () -> {
-                  new Dependency(next, () -> next.set(function.apply(value), null)).run();
-                  if (waits) {
-                    runCallbacks();
-                  }
-                  next.runCallbacks();
-                }));
+    return onSuccess(next ->
+        executor.execute(() -> {
+          new Dependency(next, () -> next.set(function.apply(value), null)).run();
+          if (waits) {
+            runCallbacks();
+          }
+          next.runCallbacks();
+        }));
   }
 
   public TCompletableFuture<Void> thenAccept(Consumer<T> action) {
@@ -141,11 +139,10 @@ public class TCompletableFuture<T> implements TCompletionStage<T>, TFuture<T> {
   }
 
   public TCompletableFuture<Void> thenRun(Runnable action) {
-    return onSuccess(
-        next -> {
-          action.run();
-          next.set(null, null);
-        });
+    return onSuccess(next -> {
+      action.run();
+      next.set(null, null);
+    });
   }
 
   public <U> TCompletableFuture<U> thenCompose(Function<T, TCompletionStage<U>> function) {
@@ -166,19 +163,18 @@ public class TCompletableFuture<T> implements TCompletionStage<T>, TFuture<T> {
   }
 
   public TCompletableFuture<T> whenComplete(BiConsumer<T, Throwable> action) {
-    return onDone(
-        next -> {
-          try {
-            action.accept(value, failure);
-          } catch (Throwable thrown) {
-            if (failure == null) {
-              throw thrown;
-            } else if (!failure.equals(thrown)) {
-              failure.addSuppressed(thrown);
-            }
-          }
-          next.inherit(value, failure);
-        });
+    return onDone(next -> {
+      try {
+        action.accept(value, failure);
+      } catch (Throwable thrown) {
+        if (failure == null) {
+          throw thrown;
+        } else if (!failure.equals(thrown)) {
+          failure.addSuppressed(thrown);
+        }
+      }
+      next.inherit(value, failure);
+    });
   }
 
   public <U, V> TCompletableFuture<V> thenCombine(
@@ -199,14 +195,13 @@ public class TCompletableFuture<T> implements TCompletionStage<T>, TFuture<T> {
   }
 
   private <U> TCompletableFuture<U> onSuccess(Consumer<TCompletableFuture<U>> action) {
-    return onDone(
-        next -> {
-          if (failure == null) {
-            action.accept(next);
-          } else {
-            next.inherit(null, failure);
-          }
-        });
+    return onDone(next -> {
+      if (failure == null) {
+        action.accept(next);
+      } else {
+        next.inherit(null, failure);
+      }
+    });
   }
 
   private <U> TCompletableFuture<U> onDone(Consumer<TCompletableFuture<U>> action) {

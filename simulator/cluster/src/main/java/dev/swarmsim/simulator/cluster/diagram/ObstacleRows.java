@@ -17,9 +17,8 @@ public final class ObstacleRows {
     rows.retain(KIND, obstacles.keySet());
     // Many units share one obstacle, whose text takes as long as it has nodes.
     var values = new IdentityHashMap<PlacementObstacle, Map<String, Object>>();
-    obstacles.forEach(
-        (unit, obstacle) ->
-            rows.set(KIND, unit, values.computeIfAbsent(obstacle, first -> json(first).build())));
+    obstacles.forEach((unit, obstacle) ->
+        rows.set(KIND, unit, values.computeIfAbsent(obstacle, first -> json(first).build())));
   }
 
   private static JsonObject json(PlacementObstacle obstacle) {

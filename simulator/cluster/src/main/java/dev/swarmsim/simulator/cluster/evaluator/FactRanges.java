@@ -49,11 +49,10 @@ final class FactRanges {
   void add(Sample sample, long timeNanos) {
     sample
         .values()
-        .forEach(
-            (fact, value) -> {
-              var seen = new Seen(value, timeNanos);
-              ranges.merge(fact, new Range(seen, seen), Range::including);
-            });
+        .forEach((fact, value) -> {
+          var seen = new Seen(value, timeNanos);
+          ranges.merge(fact, new Range(seen, seen), Range::including);
+        });
   }
 
   /** Returns a text such as "running(web) was between 2 at 0:30.000 and 3 at 0:20.000". */

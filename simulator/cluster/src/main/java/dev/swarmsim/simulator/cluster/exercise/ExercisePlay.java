@@ -89,20 +89,19 @@ public final class ExercisePlay {
     TerminalLine line = start(machine, text, TerminalLine.Listener.NONE);
     CompletableFuture<?> unused =
         line.result()
-            .thenAccept(
-                result -> {
-                  result.output().lines().forEach(one -> log(RunLogLine.Kind.OUTPUT, machine, one));
-                  var end =
-                      new CommandEnd(
-                          startNanos,
-                          stage.nowNanos(),
-                          machine,
-                          ScenarioCatalogue.SHELL,
-                          shown,
-                          result.exitCode(),
-                          result.output());
-                  stage.cluster().setup().events().commandEnded(end);
-                });
+            .thenAccept(result -> {
+              result.output().lines().forEach(one -> log(RunLogLine.Kind.OUTPUT, machine, one));
+              var end =
+                  new CommandEnd(
+                      startNanos,
+                      stage.nowNanos(),
+                      machine,
+                      ScenarioCatalogue.SHELL,
+                      shown,
+                      result.exitCode(),
+                      result.output());
+              stage.cluster().setup().events().commandEnded(end);
+            });
     return line;
   }
 

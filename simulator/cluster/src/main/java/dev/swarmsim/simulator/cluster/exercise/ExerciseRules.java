@@ -45,10 +45,8 @@ record ExerciseRules(Exercise exercise, BooleanSupplier hidesCause) implements T
 
   private static List<Target> parts(List<Target> targets) {
     return targets.stream()
-        .flatMap(
-            target ->
-                (target instanceof Target.Several(var inner) ? parts(inner) : List.of(target))
-                    .stream())
+        .flatMap(target ->
+            (target instanceof Target.Several(var inner) ? parts(inner) : List.of(target)).stream())
         .toList();
   }
 

@@ -53,9 +53,8 @@ public final class Exposition {
 
   /** Writes one sample per state. */
   public void states(String name, String node, SortedMap<String, Long> states) {
-    states.forEach(
-        (state, count) ->
-            line(name, label("node", node) + "," + label("state", state), (double) count));
+    states.forEach((state, count) ->
+        line(name, label("node", node) + "," + label("state", state), (double) count));
   }
 
   /** Returns the text written so far. */

@@ -24,9 +24,8 @@ public record UnitCause(Kind kind, Conclusion conclusion) {
       quotes.merge(cause.kind, cause.quote(), (a, b) -> a + "; " + b);
     }
     var reasons = new ArrayList<FactReason>();
-    quotes.forEach(
-        (kind, quote) ->
-            reasons.add(kind.of(ABOUT_NODE.contains(kind) ? node : workload).quoting(quote)));
+    quotes.forEach((kind, quote) ->
+        reasons.add(kind.of(ABOUT_NODE.contains(kind) ? node : workload).quoting(quote)));
     return reasons;
   }
 

@@ -53,10 +53,9 @@ public final class SimStage implements Stage {
     RunSettings settings = setup.settings();
     OrchestratorProfile orchestrator = plugin.profile();
     problem(setup.scenario())
-        .ifPresent(
-            problem -> {
-              throw new IllegalArgumentException(problem);
-            });
+        .ifPresent(problem -> {
+          throw new IllegalArgumentException(problem);
+        });
     settings.options().forEach(option -> orchestrator.require(option.needs(), option.subject()));
     this.cluster = plugin.create(setup);
     this.infrastructure = cluster.infrastructure();
@@ -87,16 +86,12 @@ public final class SimStage implements Stage {
     return scenario
         .cluster()
         .problem()
-        .or(
-            () ->
-                scenario
-                    .network()
-                    .datagrams()
-                    .flatMap(
-                        model ->
-                            scenario
-                                .orchestrator()
-                                .refusal(Capability.DATAGRAMS, "the network model")));
+        .or(() ->
+            scenario
+                .network()
+                .datagrams()
+                .flatMap(model ->
+                    scenario.orchestrator().refusal(Capability.DATAGRAMS, "the network model")));
   }
 
   /**

@@ -115,11 +115,10 @@ public final class StageCommands {
             });
     return command
         .result()
-        .thenApply(
-            result -> {
-              observers.accept(result);
-              return printed(result);
-            });
+        .thenApply(result -> {
+          observers.accept(result);
+          return printed(result);
+        });
   }
 
   public ClusterTerminal terminal() {

@@ -60,26 +60,25 @@ final class CommandSteps {
     CompletableFuture<?> unused =
         client
             .run(node, line)
-            .whenComplete(
-                (result, failure) -> {
-                  if (failure != null) {
-                    infrastructure.fail(failure);
-                  } else {
-                    observers.accept(result);
-                    ended(step, verdict, client, command, result);
-                    context
-                        .events()
-                        .commandEnded(
-                            new CommandEnd(
-                                startNanos,
-                                infrastructure.nowNanos(),
-                                node,
-                                client.name(),
-                                shown,
-                                result.exitCode(),
-                                result.output()));
-                  }
-                });
+            .whenComplete((result, failure) -> {
+              if (failure != null) {
+                infrastructure.fail(failure);
+              } else {
+                observers.accept(result);
+                ended(step, verdict, client, command, result);
+                context
+                    .events()
+                    .commandEnded(
+                        new CommandEnd(
+                            startNanos,
+                            infrastructure.nowNanos(),
+                            node,
+                            client.name(),
+                            shown,
+                            result.exitCode(),
+                            result.output()));
+              }
+            });
   }
 
   private void ended(

@@ -138,14 +138,13 @@ public final class StepRunner {
 
   private TriggerWatch watch(Trigger trigger, String fault, StepVerdict verdict, Runnable begin) {
     var watch = new TriggerWatch(context.cluster(), trigger, begin);
-    waiting.add(
-        () -> {
-          if (!watch.hasFired()) {
-            infrastructure.addFinding(
-                "%s never happened: %s never came true".formatted(fault, trigger.that().text()));
-            verdict.untriggered();
-          }
-        });
+    waiting.add(() -> {
+      if (!watch.hasFired()) {
+        infrastructure.addFinding(
+            "%s never happened: %s never came true".formatted(fault, trigger.that().text()));
+        verdict.untriggered();
+      }
+    });
     return watch;
   }
 

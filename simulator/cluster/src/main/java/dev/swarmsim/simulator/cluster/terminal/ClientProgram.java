@@ -74,24 +74,21 @@ final class ClientProgram implements CommandConsole {
     Consumer<CommandClient.Result> listener =
         machine.line().listener().commandBegan(machine.name(), call.name() + " " + line);
     return attempt(line, MAX_RETRIES)
-        .thenCompose(
-            result -> {
-              observers.accept(result);
-              listener.accept(result);
-              return end(result);
-            });
+        .thenCompose(result -> {
+          observers.accept(result);
+          listener.accept(result);
+          return end(result);
+        });
   }
 
   /** Ends the line if the client lacks something, as the shell does for its own programs. */
   private CompletableFuture<Integer> end(CommandClient.Result result) {
     Optional<String> lacking =
         ClientLimits.reachedBy(call.name(), call.arguments(), result, machine.system().isPresent())
-            .or(
-                () ->
-                    machine
-                        .system()
-                        .flatMap(
-                            own -> own.missedBy(call.name(), call.arguments(), result.stderr())));
+            .or(() ->
+                machine
+                    .system()
+                    .flatMap(own -> own.missedBy(call.name(), call.arguments(), result.stderr())));
     if (lacking.isEmpty()) {
       return CompletableFuture.completedFuture(result.exitCode());
     }
@@ -112,19 +109,18 @@ final class ClientProgram implements CommandConsole {
     call.onInterrupt(running.interrupt());
     return running
         .result()
-        .thenCompose(
-            rest -> {
-              print(rest.stdout());
-              printError(rest.stderr());
-              var result =
-                  new CommandClient.Result(rest.exitCode(), stdout.toString(), stderr.toString());
-              if (rest.exitCode() != 1 || retries == 0 || !listener.retries(result.output())) {
-                return CompletableFuture.completedFuture(result);
-              }
-              stdout.setLength(0);
-              stderr.setLength(0);
-              return call.sleep(RETRY_NANOS).thenCompose(due -> attempt(line, retries - 1));
-            });
+        .thenCompose(rest -> {
+          print(rest.stdout());
+          printError(rest.stderr());
+          var result =
+              new CommandClient.Result(rest.exitCode(), stdout.toString(), stderr.toString());
+          if (rest.exitCode() != 1 || retries == 0 || !listener.retries(result.output())) {
+            return CompletableFuture.completedFuture(result);
+          }
+          stdout.setLength(0);
+          stderr.setLength(0);
+          return call.sleep(RETRY_NANOS).thenCompose(due -> attempt(line, retries - 1));
+        });
   }
 
   private void requireUsualValue(String name, String usual) {
@@ -199,21 +195,17 @@ final class ClientProgram implements CommandConsole {
   private Optional<String> besideScenario(String path) {
     return Optional.of(call.files().resolve(path))
         .filter(whole -> UnixPaths.isIn(whole, ShellLogins.HOME) && !whole.contains("\\"))
-        .map(
-            whole ->
-                whole.equals(ShellLogins.HOME)
-                    ? "."
-                    : whole.substring(ShellLogins.HOME.length() + 1));
+        .map(whole ->
+            whole.equals(ShellLogins.HOME) ? "." : whole.substring(ShellLogins.HOME.length() + 1));
   }
 
   @Override
   public void write(String path, String content) {
     machine.line().usedShell();
-    withFiles(
-        () -> {
-          call.files().write(FileChange.Kind.WRITE, path, content);
-          return path;
-        });
+    withFiles(() -> {
+      call.files().write(FileChange.Kind.WRITE, path, content);
+      return path;
+    });
   }
 
   @Override

@@ -94,16 +94,14 @@ public final class ClusterTerminal implements ShellClient {
       return List.of();
     }
     return ScriptCommands.of(ShellLine.read(script(text)))
-        .map(
-            words ->
-                words.stream()
-                    .dropWhile(word -> word.equals("sudo") || DockerCommandLine.isAssignment(word))
-                    .toList())
-        .filter(
-            words ->
-                !words.isEmpty()
-                    && (words.getFirst().matches("docker|kubectl")
-                        || ScenarioCatalogue.isTool(words.getFirst())))
+        .map(words ->
+            words.stream()
+                .dropWhile(word -> word.equals("sudo") || DockerCommandLine.isAssignment(word))
+                .toList())
+        .filter(words ->
+            !words.isEmpty()
+                && (words.getFirst().matches("docker|kubectl")
+                    || ScenarioCatalogue.isTool(words.getFirst())))
         .map(words -> words.stream().map(DockerCommandLine::quote).collect(Collectors.joining(" ")))
         .toList();
   }
@@ -125,12 +123,11 @@ public final class ClusterTerminal implements ShellClient {
   @Override
   public void define(String machine, Map<String, String> saved) {
     Map<String, String> known = defined.computeIfAbsent(machine, name -> new TreeMap<>());
-    saved.forEach(
-        (name, value) -> {
-          if (!value.equals(known.put(name, value)) && value.length() < ShellState.MAX_BYTES / 16) {
-            logins(machine).current().set(name, value);
-          }
-        });
+    saved.forEach((name, value) -> {
+      if (!value.equals(known.put(name, value)) && value.length() < ShellState.MAX_BYTES / 16) {
+        logins(machine).current().set(name, value);
+      }
+    });
   }
 
   @Override

@@ -169,12 +169,11 @@ final class MachineFiles implements FileStore {
     if (state.filter(own -> own.contains(path)).isPresent()) {
       return state.get();
     }
-    elsewhere.forEach(
-        (root, why) -> {
-          if (UnixPaths.isIn(path, root)) {
-            throw new IllegalArgumentException(root + ": " + why);
-          }
-        });
+    elsewhere.forEach((root, why) -> {
+      if (UnixPaths.isIn(path, root)) {
+        throw new IllegalArgumentException(root + ": " + why);
+      }
+    });
     boolean ofSystem =
         SYSTEM.stream().anyMatch(root -> UnixPaths.isIn(path, root))
             && !UnixPaths.isIn(path, VOLUMES)
@@ -198,14 +197,10 @@ final class MachineFiles implements FileStore {
     sizes.clear();
     long nowNanos = cluster.infrastructure().nowNanos();
     files.apply(new FileChange(nowNanos, FileChange.Kind.WRITE, ShellLogins.HOME + "/", ""));
-    home.forEach(
-        (path, text) ->
-            files.apply(
-                new FileChange(
-                    nowNanos,
-                    FileChange.Kind.WRITE,
-                    UnixPaths.resolve(ShellLogins.HOME, path),
-                    text)));
+    home.forEach((path, text) ->
+        files.apply(
+            new FileChange(
+                nowNanos, FileChange.Kind.WRITE, UnixPaths.resolve(ShellLogins.HOME, path), text)));
   }
 
   @Override

@@ -102,12 +102,11 @@ final class RemotePrograms {
     if (!remote.hardware().powered()
         || (local.hardware().powered() && network.pingNanos(address.getFirst()).isEmpty())) {
       return call.sleep(CONNECT_TIMEOUT_NANOS)
-          .thenApply(
-              over -> {
-                call.printError(
-                    "ssh: connect to host %s port 22: Connection timed out\n".formatted(host));
-                return SSH_FAILED;
-              });
+          .thenApply(over -> {
+            call.printError(
+                "ssh: connect to host %s port 22: Connection timed out\n".formatted(host));
+            return SSH_FAILED;
+          });
     }
     return work.apply(remote, shellOf(user, remote, call));
   }

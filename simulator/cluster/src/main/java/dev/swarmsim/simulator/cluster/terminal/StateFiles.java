@@ -123,10 +123,9 @@ final class StateFiles implements FileStore {
     machine
         .terminal()
         .inject(machine.line(), "{%s: %s, name: %s}".formatted(fault, machine.name(), name), false)
-        .ifPresent(
-            error -> {
-              throw new IllegalArgumentException(error);
-            });
+        .ifPresent(error -> {
+          throw new IllegalArgumentException(error);
+        });
   }
 
   private SortedMap<String, String> current(String content) {

@@ -74,10 +74,9 @@ final class SystemPrograms {
     return TerminalMachine.of(call)
         .line()
         .edit(path, text)
-        .thenApply(
-            saved -> {
-              saved.ifPresent(content -> call.files().write(FileChange.Kind.WRITE, path, content));
-              return 0;
-            });
+        .thenApply(saved -> {
+          saved.ifPresent(content -> call.files().write(FileChange.Kind.WRITE, path, content));
+          return 0;
+        });
   }
 }

@@ -182,15 +182,14 @@ final class Systemctl {
   private void awaitContainers(Runnable then) {
     CompletableFuture<?> unused =
         call.sleep(POLL_NANOS)
-            .thenRun(
-                () -> {
-                  if (machine.hardware().hasProcess()
-                      || !machine.cluster().view().faults().power().isStopping(machine.name())) {
-                    then.run();
-                  } else {
-                    awaitContainers(then);
-                  }
-                });
+            .thenRun(() -> {
+              if (machine.hardware().hasProcess()
+                  || !machine.cluster().view().faults().power().isStopping(machine.name())) {
+                then.run();
+              } else {
+                awaitContainers(then);
+              }
+            });
   }
 
   private int inject(String fault, String program) {

@@ -114,15 +114,14 @@ public final class TerminalLine {
         shell
             .get()
             .status()
-            .whenComplete(
-                (status, bug) -> {
-                  if (bug == null) {
-                    notes.get().forEach(note -> write("swarmsim: " + note + "\n", true));
-                    end(status);
-                  } else {
-                    result.completeExceptionally(bug);
-                  }
-                });
+            .whenComplete((status, bug) -> {
+              if (bug == null) {
+                notes.get().forEach(note -> write("swarmsim: " + note + "\n", true));
+                end(status);
+              } else {
+                result.completeExceptionally(bug);
+              }
+            });
   }
 
   void end(int status) {

@@ -139,10 +139,9 @@ public final class MountTable {
   /** Returns the lines of {@code mount} for these mounts, with a made-up device. */
   public String describe() {
     return entries.reversed().stream()
-        .map(
-            entry ->
-                "/dev/sda1 on %s type ext4 (%s,relatime)\n"
-                    .formatted(entry.target(), entry.readOnly() ? "ro" : "rw"))
+        .map(entry ->
+            "/dev/sda1 on %s type ext4 (%s,relatime)\n"
+                .formatted(entry.target(), entry.readOnly() ? "ro" : "rw"))
         .collect(Collectors.joining());
   }
 }

@@ -167,20 +167,19 @@ final class ImageChecks {
   /** Returns a command with the message and exit code of docker-init if the program is unusable. */
   Optional<List<String>> initFailure() {
     return programError()
-        .map(
-            error -> {
-              boolean denied = error.endsWith("permission denied");
-              String message =
-                  "[FATAL tini (7)] exec %s failed: %s"
-                      .formatted(
-                          words().getFirst(),
-                          denied ? "Permission denied" : "No such file or directory");
-              return List.of(
-                  "sh",
-                  "-c",
-                  "echo '%s' >&2; exit %s"
-                      .formatted(message.replace("'", "'\\''"), denied ? 126 : 127));
-            });
+        .map(error -> {
+          boolean denied = error.endsWith("permission denied");
+          String message =
+              "[FATAL tini (7)] exec %s failed: %s"
+                  .formatted(
+                      words().getFirst(),
+                      denied ? "Permission denied" : "No such file or directory");
+          return List.of(
+              "sh",
+              "-c",
+              "echo '%s' >&2; exit %s"
+                  .formatted(message.replace("'", "'\\''"), denied ? 126 : 127));
+        });
   }
 
   private List<String> words() {

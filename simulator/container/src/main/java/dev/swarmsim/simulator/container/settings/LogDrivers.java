@@ -173,23 +173,21 @@ final class LogDrivers {
   private static SortedMap<String, String> withoutHidden(Map<String, String> options) {
     boolean tcp = options.keySet().stream().anyMatch(name -> name.startsWith("gelf-tcp-"));
     var known = new TreeMap<String, String>();
-    options.forEach(
-        (name, value) -> {
-          String valid =
-              switch (name) {
-                case "max-size", "max-file", "awslogs-group", "logentries-token", "splunk-token" ->
-                    "2";
-                case "mode" -> "non-blocking";
-                case "gelf-address" -> (tcp ? "tcp" : "udp") + "://localhost:1";
-                case "splunk-url" -> "https://localhost";
-                default -> "";
-              };
-          if (!HiddenValues.isHidden(value)) {
-            known.put(name, value);
-          } else if (!valid.isEmpty()) {
-            known.put(name, valid);
-          }
-        });
+    options.forEach((name, value) -> {
+      String valid =
+          switch (name) {
+            case "max-size", "max-file", "awslogs-group", "logentries-token", "splunk-token" -> "2";
+            case "mode" -> "non-blocking";
+            case "gelf-address" -> (tcp ? "tcp" : "udp") + "://localhost:1";
+            case "splunk-url" -> "https://localhost";
+            default -> "";
+          };
+      if (!HiddenValues.isHidden(value)) {
+        known.put(name, value);
+      } else if (!valid.isEmpty()) {
+        known.put(name, valid);
+      }
+    });
     return known;
   }
 
@@ -232,10 +230,9 @@ final class LogDrivers {
   private static void local(Options options, String prefix) {
     options
         .ifSet(prefix + "max-size")
-        .ifPresent(
-            size ->
-                GoValues.wrapping(
-                    "invalid value for max-size: " + size, () -> GoValues.sizeBytes(size)));
+        .ifPresent(size ->
+            GoValues.wrapping(
+                "invalid value for max-size: " + size, () -> GoValues.sizeBytes(size)));
     String files = options.ifSet(prefix + "max-file").orElse("5");
     GoValues.wrapping("invalid value for max-file: " + files, () -> GoValues.integer(files));
     String compress = options.ifSet(prefix + "compress").orElse("true");
@@ -302,25 +299,24 @@ final class LogDrivers {
     boolean udp = gelfProtocol(options).equals("udp");
     options
         .all()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith("gelf-compression-")) {
-                if (!udp) {
-                  throw Errors.invalid("compression is only supported on UDP");
-                }
-                if (name.endsWith("level")
-                    ? !GoValues.isInRange(value, -1, 9)
-                    : !value.matches("gzip|zlib|none")) {
-                  throw Errors.invalid(
-                      "unknown value \"%s\" for log opt \"%s\" for gelf log driver", value, name);
-                }
-              } else if (name.startsWith("gelf-tcp-") && udp) {
-                throw Errors.invalid("\"%s\" is only valid for TCP", name);
-              } else if (name.startsWith("gelf-tcp-")
-                  && !GoValues.isInRange(value, 0, Long.MAX_VALUE)) {
-                throw Errors.invalid("\"%s\" must be a positive integer", name);
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith("gelf-compression-")) {
+            if (!udp) {
+              throw Errors.invalid("compression is only supported on UDP");
+            }
+            if (name.endsWith("level")
+                ? !GoValues.isInRange(value, -1, 9)
+                : !value.matches("gzip|zlib|none")) {
+              throw Errors.invalid(
+                  "unknown value \"%s\" for log opt \"%s\" for gelf log driver", value, name);
+            }
+          } else if (name.startsWith("gelf-tcp-") && udp) {
+            throw Errors.invalid("\"%s\" is only valid for TCP", name);
+          } else if (name.startsWith("gelf-tcp-")
+              && !GoValues.isInRange(value, 0, Long.MAX_VALUE)) {
+            throw Errors.invalid("\"%s\" must be a positive integer", name);
+          }
+        });
   }
 
   private static void fluentd(Options options) {

@@ -76,10 +76,9 @@ public final class StartChecks {
       // With an init process, runc starts another program.
       inImage
           .programError()
-          .ifPresent(
-              error -> {
-                throw Errors.ofRunc("%s", error);
-              });
+          .ifPresent(error -> {
+            throw Errors.ofRunc("%s", error);
+          });
     }
   }
 
@@ -163,9 +162,8 @@ public final class StartChecks {
         .flatMap(file -> Stream.of(file.getUid(), file.getGid()))
         .filter(id -> !id.matches("[-+]?[0-9]+"))
         .findFirst()
-        .ifPresent(
-            id -> {
-              throw Errors.unclassified("strconv.Atoi: parsing \"%s\": invalid syntax", id);
-            });
+        .ifPresent(id -> {
+          throw Errors.unclassified("strconv.Atoi: parsing \"%s\": invalid syntax", id);
+        });
   }
 }

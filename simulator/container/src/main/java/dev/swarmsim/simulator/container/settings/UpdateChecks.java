@@ -21,11 +21,10 @@ public final class UpdateChecks {
     CreateChecks.restartPolicy(changes.object("RestartPolicy"));
     ResourceChecks.check(changes, machine, true);
     conflict(changes, ContainerSettings.of(container).host())
-        .ifPresent(
-            reason -> {
-              throw new EngineException(
-                  409, "Cannot update container %s: %s".formatted(container.id(), reason));
-            });
+        .ifPresent(reason -> {
+          throw new EngineException(
+              409, "Cannot update container %s: %s".formatted(container.id(), reason));
+        });
     Optional<String> error =
         swapError(changes, container).or(() -> ResourceChecks.cgroupError(changes, container.id()));
     if (container.state().alive() && error.isPresent()) {

@@ -179,17 +179,16 @@ final class Builtins {
     }
     return shell
         .scope()
-        .prefixed(
-            variables -> {
-              for (String word : rest.subList(0, rest.size() - command.size())) {
-                variables.put(
-                    word.substring(0, word.indexOf('=')), word.substring(word.indexOf('=') + 1));
-              }
-              if (command.isEmpty()) {
-                return print(environment());
-              }
-              return shell.isOnMachine() ? shell.run(Script.ofWords(command)) : run(command);
-            });
+        .prefixed(variables -> {
+          for (String word : rest.subList(0, rest.size() - command.size())) {
+            variables.put(
+                word.substring(0, word.indexOf('=')), word.substring(word.indexOf('=') + 1));
+          }
+          if (command.isEmpty()) {
+            return print(environment());
+          }
+          return shell.isOnMachine() ? shell.run(Script.ofWords(command)) : run(command);
+        });
   }
 
   private ControlFlow printenv(List<String> rest) {

@@ -159,14 +159,13 @@ final class Expansion {
         () ->
             shell
                 .scope()
-                .subshell(
-                    () -> {
-                      if (shell.isOnMachine()) {
-                        // Unlike BusyBox, bash does not pass set -e on to a substitution.
-                        shell.scope().set(ShellScope.Option.ERREXIT, false);
-                      }
-                      return shell.run(script);
-                    });
+                .subshell(() -> {
+                  if (shell.isOnMachine()) {
+                    // Unlike BusyBox, bash does not pass set -e on to a substitution.
+                    shell.scope().set(ShellScope.Option.ERREXIT, false);
+                  }
+                  return shell.run(script);
+                });
     return then(
         shell.outputs().capture(text, () -> shell.assuming().observed(subshell)),
         () -> {

@@ -123,10 +123,9 @@ public final class FileTree {
         .work()
         .counted(
             text(path)
-                .orElseThrow(
-                    () ->
-                        new FileAccessException(
-                            "%s: %s: No such file or directory".formatted(shell.name(), path))));
+                .orElseThrow(() ->
+                    new FileAccessException(
+                        "%s: %s: No such file or directory".formatted(shell.name(), path))));
   }
 
   /** Creates or truncates a file, and returns the function that appends to it. */
@@ -153,13 +152,12 @@ public final class FileTree {
     }
     files
         .snapshot(from)
-        .forEach(
-            (path, text) ->
-                change(
-                    FileChange.Kind.WRITE,
-                    shell.work().counted(to + path.substring(from.length())).replace("//", "/"),
-                    move ? text : shell.work().counted(text),
-                    error));
+        .forEach((path, text) ->
+            change(
+                FileChange.Kind.WRITE,
+                shell.work().counted(to + path.substring(from.length())).replace("//", "/"),
+                move ? text : shell.work().counted(text),
+                error));
     if (move) {
       remove(source);
     }

@@ -50,11 +50,10 @@ public record Identity(String user, List<String> groups) {
       case "-G" ->
           group
               .filter(first -> groups.stream().allMatch(Identity::isNumber))
-              .map(
-                  first ->
-                      Stream.concat(Stream.of(first), groups.stream())
-                          .distinct()
-                          .collect(Collectors.joining(" ")));
+              .map(first ->
+                  Stream.concat(Stream.of(first), groups.stream())
+                      .distinct()
+                      .collect(Collectors.joining(" ")));
       default -> Optional.empty();
     };
   }

@@ -119,12 +119,10 @@ final class Interpreter {
     return switch (command) {
       case ShellCommand.Simple simple -> simple(simple);
       case ShellCommand.Redirected redirected ->
-          shell.guarded(
-              () ->
-                  shell
-                      .outputs()
-                      .redirect(
-                          redirected.redirections(), expansion, () -> run(redirected.command())));
+          shell.guarded(() ->
+              shell
+                  .outputs()
+                  .redirect(redirected.redirections(), expansion, () -> run(redirected.command())));
       case ShellCommand.Pipe pipe -> shell.assuming().observed(() -> pipe(pipe));
       case ShellCommand.Background(var job) when startsDaemon(job) ->
           continuation.ifNext(run(job), () -> shell.ended(0));
@@ -193,25 +191,22 @@ final class Interpreter {
 
   private ControlFlow simple(ShellCommand.Simple command) {
     List<ShellCommand.Assignment> assignments = command.assignments();
-    return shell.guarded(
-        () ->
-            expanded(
-                command.words(),
-                words -> {
-                  if (words.isEmpty()) {
-                    return continuation.ifNext(
-                        assign(assignments, shell.scope()::set), () -> assigned(assignments));
-                  } else if (assignments.isEmpty()) {
-                    return aliased(command, words);
-                  }
-                  return shell
-                      .scope()
-                      .prefixed(
-                          variables ->
-                              continuation.ifNext(
-                                  assign(assignments, variables::put),
-                                  () -> aliased(command, words)));
-                }));
+    return shell.guarded(() ->
+        expanded(
+            command.words(),
+            words -> {
+              if (words.isEmpty()) {
+                return continuation.ifNext(
+                    assign(assignments, shell.scope()::set), () -> assigned(assignments));
+              } else if (assignments.isEmpty()) {
+                return aliased(command, words);
+              }
+              return shell
+                  .scope()
+                  .prefixed(variables ->
+                      continuation.ifNext(
+                          assign(assignments, variables::put), () -> aliased(command, words)));
+            }));
   }
 
   private ControlFlow aliased(ShellCommand.Simple command, List<String> words) {

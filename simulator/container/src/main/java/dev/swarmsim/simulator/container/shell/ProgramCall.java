@@ -41,14 +41,13 @@ public final class ProgramCall {
     CompletableFuture<?> unused =
         CompletableFuture.completedFuture(call)
             .thenCompose(program::start)
-            .whenComplete(
-                (code, failure) -> {
-                  if (failure == null) {
-                    call.ended.complete(code);
-                  } else {
-                    call.ended.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((code, failure) -> {
+              if (failure == null) {
+                call.ended.complete(code);
+              } else {
+                call.ended.completeExceptionally(failure);
+              }
+            });
     return shell.continuation().ifNext(line.await(call.ended, call::stop), call::finish);
   }
 

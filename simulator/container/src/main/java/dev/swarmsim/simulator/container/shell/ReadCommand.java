@@ -16,23 +16,22 @@ final class ReadCommand {
     String separators = given.isEmpty() ? "" : shell.scope().separators();
     return shell
         .stdin()
-        .line(
-            line -> {
-              String rest = words.contains("-r") ? line : line.replaceAll("\\\\(.)", "$1");
-              rest = withoutBlanks(rest, separators);
-              for (String name : names.subList(0, names.size() - 1)) {
-                int end = 0;
-                while (end < rest.length() && separators.indexOf(rest.charAt(end)) < 0) {
-                  end++;
-                }
-                shell.scope().set(name, rest.substring(0, end));
-                rest = withoutBlanks(rest.substring(end), separators);
-                if (!rest.isEmpty() && separators.indexOf(rest.charAt(0)) >= 0) {
-                  rest = withoutBlanks(rest.substring(1), separators);
-                }
-              }
-              shell.scope().set(names.getLast(), rest);
-            });
+        .line(line -> {
+          String rest = words.contains("-r") ? line : line.replaceAll("\\\\(.)", "$1");
+          rest = withoutBlanks(rest, separators);
+          for (String name : names.subList(0, names.size() - 1)) {
+            int end = 0;
+            while (end < rest.length() && separators.indexOf(rest.charAt(end)) < 0) {
+              end++;
+            }
+            shell.scope().set(name, rest.substring(0, end));
+            rest = withoutBlanks(rest.substring(end), separators);
+            if (!rest.isEmpty() && separators.indexOf(rest.charAt(0)) >= 0) {
+              rest = withoutBlanks(rest.substring(1), separators);
+            }
+          }
+          shell.scope().set(names.getLast(), rest);
+        });
   }
 
   private static String withoutBlanks(String text, String separators) {

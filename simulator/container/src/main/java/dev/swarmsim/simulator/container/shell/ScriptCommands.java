@@ -41,15 +41,14 @@ public final class ScriptCommands {
 
   private static Stream<Script> scripts(Word word) {
     return word.parts().stream()
-        .flatMap(
-            part ->
-                switch (part) {
-                  case Word.Literal literal -> Stream.empty();
-                  case Word.Substitution substitution -> Stream.of(substitution.script());
-                  case Word.Calculation calculation -> scripts(calculation.text());
-                  case Word.Variable variable ->
-                      variable.operands().stream().flatMap(ScriptCommands::scripts);
-                });
+        .flatMap(part ->
+            switch (part) {
+              case Word.Literal literal -> Stream.empty();
+              case Word.Substitution substitution -> Stream.of(substitution.script());
+              case Word.Calculation calculation -> scripts(calculation.text());
+              case Word.Variable variable ->
+                  variable.operands().stream().flatMap(ScriptCommands::scripts);
+            });
   }
 
   /** Returns the simple commands, background jobs and {@code for} loops of a script. */

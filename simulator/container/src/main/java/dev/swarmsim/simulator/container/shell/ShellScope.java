@@ -89,15 +89,14 @@ final class ShellScope {
 
   /** Runs a script in a new shell, which has only the exported variables. */
   ControlFlow child(String name, List<String> values, Supplier<ControlFlow> script) {
-    return subshell(
-        () -> {
-          state = state.child(environment());
-          prefixed = Map.of();
-          scriptName = name;
-          arguments = values;
-          options.clear();
-          return script.get();
-        });
+    return subshell(() -> {
+      state = state.child(environment());
+      prefixed = Map.of();
+      scriptName = name;
+      arguments = values;
+      options.clear();
+      return script.get();
+    });
   }
 
   /**

@@ -28,15 +28,14 @@ public record StandardInput(boolean terminal, List<Piece> pieces) {
     return new StandardInput(
         terminal,
         pieces.stream()
-            .<Piece>map(
-                piece -> {
-                  long after = Math.max(0, piece.afterNanos() - nanos);
-                  return switch (piece) {
-                    case Line line -> new Line(after, line.text());
-                    case Interrupt interrupt -> new Interrupt(after);
-                    case End end -> new End(after);
-                  };
-                })
+            .<Piece>map(piece -> {
+              long after = Math.max(0, piece.afterNanos() - nanos);
+              return switch (piece) {
+                case Line line -> new Line(after, line.text());
+                case Interrupt interrupt -> new Interrupt(after);
+                case End end -> new End(after);
+              };
+            })
             .toList());
   }
 

@@ -52,15 +52,14 @@ final class TarCommand {
       shell
           .tree()
           .snapshot()
-          .forEach(
-              (file, content) -> {
-                if (UnixPaths.isIn(file, from)) {
-                  packed.put(
-                      UnixPaths.resolve("/", path + "/" + file.substring(from.length()))
-                          + (file.endsWith("/") ? "/" : ""),
-                      content);
-                }
-              });
+          .forEach((file, content) -> {
+            if (UnixPaths.isIn(file, from)) {
+              packed.put(
+                  UnixPaths.resolve("/", path + "/" + file.substring(from.length()))
+                      + (file.endsWith("/") ? "/" : ""),
+                  content);
+            }
+          });
     }
     packed.keySet().removeIf(path -> path.matches("/+"));
     if (!packed.values().stream().allMatch(FileContent::isText)) {
@@ -88,14 +87,13 @@ final class TarCommand {
               ? FileContent.of(archive.getBytes(StandardCharsets.UTF_8))
               : archive;
       Tar.read(packed, ArchiveBudget.FILES)
-          .forEach(
-              (path, content) -> {
-                if (path.endsWith("/")) {
-                  shell.tree().makeDirectory(directory + path);
-                } else {
-                  shell.tree().write(FileChange.Kind.WRITE, directory + path, content);
-                }
-              });
+          .forEach((path, content) -> {
+            if (path.endsWith("/")) {
+              shell.tree().makeDirectory(directory + path);
+            } else {
+              shell.tree().write(FileChange.Kind.WRITE, directory + path, content);
+            }
+          });
     } catch (ArchiveException malformed) {
       throw new FileAccessException("tar: " + malformed.getMessage());
     }

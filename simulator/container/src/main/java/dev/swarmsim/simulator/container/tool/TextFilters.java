@@ -76,14 +76,13 @@ public final class TextFilters {
         inputs ->
             new TextFilter.Output(
                 inputs.stream()
-                    .map(
-                        input ->
-                            (named
-                                    ? "==> "
-                                        + input.name().replaceFirst("^-$", "standard input")
-                                        + " <==\n"
-                                    : "")
-                                + part.apply(input))
+                    .map(input ->
+                        (named
+                                ? "==> "
+                                    + input.name().replaceFirst("^-$", "standard input")
+                                    + " <==\n"
+                                : "")
+                            + part.apply(input))
                     .collect(Collectors.joining(named ? "\n" : "")),
                 0));
   }

@@ -112,11 +112,10 @@ public final class ToolOptions {
   /** Reads a number of seconds; empty if it is absent or zero. */
   public Optional<Long> nanos(String name) {
     return text(name)
-        .map(
-            seconds -> {
-              require(seconds.matches("[0-9]{1,6}(\\.[0-9]+)?|\\.[0-9]+"), seconds);
-              return new BigDecimal(seconds).movePointRight(9).longValue();
-            })
+        .map(seconds -> {
+          require(seconds.matches("[0-9]{1,6}(\\.[0-9]+)?|\\.[0-9]+"), seconds);
+          return new BigDecimal(seconds).movePointRight(9).longValue();
+        })
         .filter(nanos -> nanos > 0);
   }
 

@@ -98,14 +98,13 @@ public final class Copy {
   /** Writes the result of {@link #read} to a path. */
   public static void write(FileTree files, String to, SortedMap<String, String> entries) {
     FileUtilities.requireFound(files.isDirectory(to + "/.."), "create", to);
-    entries.forEach(
-        (path, content) -> {
-          if (!path.isEmpty()) {
-            FileUtilities.makeDirectories(files, to + path.substring(0, path.lastIndexOf('/')));
-          }
-          if (!path.endsWith("/")) {
-            files.write(FileChange.Kind.WRITE, to + path, content);
-          }
-        });
+    entries.forEach((path, content) -> {
+      if (!path.isEmpty()) {
+        FileUtilities.makeDirectories(files, to + path.substring(0, path.lastIndexOf('/')));
+      }
+      if (!path.endsWith("/")) {
+        files.write(FileChange.Kind.WRITE, to + path, content);
+      }
+    });
   }
 }

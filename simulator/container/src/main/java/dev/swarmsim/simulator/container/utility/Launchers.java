@@ -103,17 +103,15 @@ final class Launchers {
     CompletableFuture<?> unused =
         call.spawn(script)
             .status()
-            .thenCompose(
-                code ->
-                    code == ShellLine.INTERRUPTED
-                        ? ended.thenAccept(none -> {})
-                        : call.sleep(periodNanos))
+            .thenCompose(code ->
+                code == ShellLine.INTERRUPTED
+                    ? ended.thenAccept(none -> {})
+                    : call.sleep(periodNanos))
             .thenRun(() -> repeat(call, title, script, periodNanos, ended))
-            .exceptionally(
-                failure -> {
-                  ended.completeExceptionally(failure);
-                  return null;
-                });
+            .exceptionally(failure -> {
+              ended.completeExceptionally(failure);
+              return null;
+            });
   }
 
   static CompletableFuture<Integer> timeout(ProgramCall call) {
@@ -130,10 +128,9 @@ final class Launchers {
     Runnable cancel = call.machine().after(nanos, child::interrupt);
     return child
         .status()
-        .thenApply(
-            code -> {
-              cancel.run();
-              return call.machine().nowNanos() >= deadlineNanos ? TIMED_OUT : code;
-            });
+        .thenApply(code -> {
+          cancel.run();
+          return call.machine().nowNanos() >= deadlineNanos ? TIMED_OUT : code;
+        });
   }
 }

@@ -114,12 +114,11 @@ final class SedScript {
       Predicate<Run> selected = selection(id);
       boolean negated = take(" *!? *").contains("!");
       Consumer<Run> command = command(id);
-      block.add(
-          run -> {
-            if (selected.test(run) != negated) {
-              command.accept(run);
-            }
-          });
+      block.add(run -> {
+        if (selected.test(run) != negated) {
+          command.accept(run);
+        }
+      });
       take("[ \\t]*");
       require(at == text.length() || ";\n}".indexOf(text.charAt(at)) >= 0);
     }
@@ -218,16 +217,15 @@ final class SedScript {
     String plain =
         Pattern.compile("\\\\.")
             .matcher(pattern)
-            .replaceAll(
-                escape -> {
-                  char letter = escape.group().charAt(1);
-                  boolean replaced = letter == delimiter || "ntr".indexOf(letter) >= 0;
-                  String meaning =
-                      letter == delimiter
-                          ? "" + letter
-                          : Escapes.translate(replaced ? escape.group() : "", false);
-                  return Matcher.quoteReplacement(replaced ? meaning : escape.group());
-                });
+            .replaceAll(escape -> {
+              char letter = escape.group().charAt(1);
+              boolean replaced = letter == delimiter || "ntr".indexOf(letter) >= 0;
+              String meaning =
+                  letter == delimiter
+                      ? "" + letter
+                      : Escapes.translate(replaced ? escape.group() : "", false);
+              return Matcher.quoteReplacement(replaced ? meaning : escape.group());
+            });
     return PosixRegexp.compile(plain, ignoresCase, extended);
   }
 

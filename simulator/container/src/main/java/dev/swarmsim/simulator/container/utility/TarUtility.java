@@ -81,12 +81,11 @@ final class TarUtility {
       call.fail("Removing leading `/' from member names");
     }
     Copy.read(call.files(), source.startsWith("/") ? source : directory + "/" + source, true)
-        .forEach(
-            (path, content) -> {
-              packed.put(
-                  UnixPaths.resolve("/", name + path) + (path.endsWith("/") ? "/" : ""), content);
-              names.append(name).append(path).append('\n');
-            });
+        .forEach((path, content) -> {
+          packed.put(
+              UnixPaths.resolve("/", name + path) + (path.endsWith("/") ? "/" : ""), content);
+          names.append(name).append(path).append('\n');
+        });
   }
 
   private void unpack() {

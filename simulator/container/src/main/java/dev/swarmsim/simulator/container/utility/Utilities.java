@@ -192,15 +192,14 @@ public final class Utilities {
     Instant time = VirtualClock.EPOCH.plusNanos(timeNanos);
     return Pattern.compile("%.?")
         .matcher(format)
-        .replaceAll(
-            field -> {
-              if (field.group().equals("%s")) {
-                return Long.toString(time.getEpochSecond());
-              }
-              ToolOptions.require(DATE_FIELDS.containsKey(field.group()), field.group());
-              return DateTimeFormatter.ofPattern(DATE_FIELDS.get(field.group()), Locale.ROOT)
-                  .withZone(ZoneOffset.UTC)
-                  .format(time);
-            });
+        .replaceAll(field -> {
+          if (field.group().equals("%s")) {
+            return Long.toString(time.getEpochSecond());
+          }
+          ToolOptions.require(DATE_FIELDS.containsKey(field.group()), field.group());
+          return DateTimeFormatter.ofPattern(DATE_FIELDS.get(field.group()), Locale.ROOT)
+              .withZone(ZoneOffset.UTC)
+              .format(time);
+        });
   }
 }

@@ -30,10 +30,9 @@ class LikeBashTest {
     try (InputStream in = LikeBashTest.class.getResourceAsStream("like-bash.txt")) {
       return CASE.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
           .results()
-          .map(
-              one ->
-                  Arguments.of(
-                      one.group(1), one.group(2), Integer.valueOf(one.group(3)), one.group(4)));
+          .map(one ->
+              Arguments.of(
+                  one.group(1), one.group(2), Integer.valueOf(one.group(3)), one.group(4)));
     }
   }
 

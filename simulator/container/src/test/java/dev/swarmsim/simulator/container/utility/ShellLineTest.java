@@ -92,11 +92,10 @@ class ShellLineTest {
         "slow",
         call ->
             call.sleep(SECOND)
-                .thenApply(
-                    over -> {
-                      call.print("3\n");
-                      return 0;
-                    }));
+                .thenApply(over -> {
+                  call.print("3\n");
+                  return 0;
+                }));
 
     assertEquals(
         "4 3\n", machine.run("echo $(( $(slow) + 1 )) ${x:-$(slow)} > f$(slow); cat f3").out());

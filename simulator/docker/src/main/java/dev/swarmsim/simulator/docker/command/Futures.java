@@ -26,21 +26,18 @@ public final class Futures {
     CompletableFuture<Void> chain = done();
     for (T item : items) {
       chain =
-          chain.thenCompose(
-              ignored ->
-                  start(action, item)
-                      .exceptionally(
-                          failure -> {
-                            refusals.add(refusal(failure));
-                            return null;
-                          }));
+          chain.thenCompose(ignored ->
+              start(action, item)
+                  .exceptionally(failure -> {
+                    refusals.add(refusal(failure));
+                    return null;
+                  }));
     }
-    return chain.thenAccept(
-        ignored -> {
-          if (!refusals.isEmpty()) {
-            throw DockerException.refusal(String.join("\n", refusals));
-          }
-        });
+    return chain.thenAccept(ignored -> {
+      if (!refusals.isEmpty()) {
+        throw DockerException.refusal(String.join("\n", refusals));
+      }
+    });
   }
 
   private static <T> CompletableFuture<Void> start(

@@ -34,20 +34,19 @@ public final class ServiceImages {
         .engine()
         .registries()
         .digest(image, login)
-        .handle(
-            (digest, failure) -> {
-              if (failure != null) {
-                context.printError(
+        .handle((digest, failure) -> {
+          if (failure != null) {
+            context.printError(
 """
 image %1$s could not be accessed on a registry to record
 its digest. Each node will access %1$s independently,
 possibly leading to different nodes running different
 versions of the image.
 """
-                        .formatted(ImageName.of(image).tagged()));
-              }
-              return prepared;
-            });
+                    .formatted(ImageName.of(image).tagged()));
+          }
+          return prepared;
+        });
   }
 
   /**

@@ -21,21 +21,19 @@ final class ContainerCreation {
       CommandContext context, StandaloneOptions options, List<String> words, boolean attached) {
     return Futures.done()
         .thenCompose(ignored -> image(context, words.getFirst()))
-        .thenCompose(
-            ignored ->
-                context
-                    .daemon()
-                    .containers()
-                    .create(options.name(), options.body(words, context, attached)))
-        .thenApply(
-            id -> {
-              context
-                  .daemon()
-                  .containers()
-                  .warnings(id)
-                  .forEach(text -> context.printError("WARNING: " + text));
-              return id;
-            })
+        .thenCompose(ignored ->
+            context
+                .daemon()
+                .containers()
+                .create(options.name(), options.body(words, context, attached)))
+        .thenApply(id -> {
+          context
+              .daemon()
+              .containers()
+              .warnings(id)
+              .forEach(text -> context.printError("WARNING: " + text));
+          return id;
+        })
         .exceptionallyCompose(failure -> CompletableFuture.failedFuture(runError(failure)));
   }
 
@@ -53,14 +51,12 @@ final class ContainerCreation {
     context.printError("Unable to find image '" + name + "' locally");
     ImagePull pull = context.daemon().images().pull(name, context.login(name));
     return pull.accepted()
-        .thenCompose(
-            accepted ->
-                pull.follow(
-                    (id, status) -> {
-                      if (status.startsWith("Status: ")) {
-                        context.printError(status);
-                      }
-                    }));
+        .thenCompose(accepted ->
+            pull.follow((id, status) -> {
+              if (status.startsWith("Status: ")) {
+                context.printError(status);
+              }
+            }));
   }
 
   /** Converts a failure to the error that {@code docker run} prints. */

@@ -29,10 +29,9 @@ final class ContainerPruneCommand extends Subcommand {
         .daemon()
         .containers()
         .prune(options.filters())
-        .thenAccept(
-            ids -> {
-              Removed.print(context, "Deleted Containers:", ids);
-              context.print("Total reclaimed space: " + HumanSize.decimal(reclaimed.getAsLong()));
-            });
+        .thenAccept(ids -> {
+          Removed.print(context, "Deleted Containers:", ids);
+          context.print("Total reclaimed space: " + HumanSize.decimal(reclaimed.getAsLong()));
+        });
   }
 }

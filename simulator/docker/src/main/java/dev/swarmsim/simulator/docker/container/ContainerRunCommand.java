@@ -66,11 +66,10 @@ final class ContainerRunCommand extends Subcommand {
             .engine()
             .lifecycle()
             .end(id, EngineContainers.Until.NEXT_EXIT)
-            .thenApply(
-                code -> {
-                  options.print(context, context.engine().logs(id), "");
-                  return code;
-                });
+            .thenApply(code -> {
+              options.print(context, context.engine().logs(id), "");
+              return code;
+            });
     CompletableFuture<Integer> over =
         context.engine().lifecycle().find(id).own().filter(ContainerPlan::autoRemove).isPresent()
             ? end.thenCombine(
@@ -82,21 +81,19 @@ final class ContainerRunCommand extends Subcommand {
       typing.type(context.stdin().orElse(""));
       typing.end();
     }
-    context.whenInterrupted(
-        () -> {
-          options.print(context, context.engine().logs(id), "");
-          if (context.streams().forwardsCtrlC()) {
-            // It fails only if the container has ended already.
-            CompletableFuture<?> unused = context.engine().lifecycle().kill(id, "SIGINT");
-          }
-        });
+    context.whenInterrupted(() -> {
+      options.print(context, context.engine().logs(id), "");
+      if (context.streams().forwardsCtrlC()) {
+        // It fails only if the container has ended already.
+        CompletableFuture<?> unused = context.engine().lifecycle().kill(id, "SIGINT");
+      }
+    });
     return start(context, id)
         .thenCompose(ignored -> over)
-        .thenAccept(
-            code -> {
-              if (code != 0) {
-                throw new DockerException(code, "");
-              }
-            });
+        .thenAccept(code -> {
+          if (code != 0) {
+            throw new DockerException(code, "");
+          }
+        });
   }
 }

@@ -178,15 +178,14 @@ public final class ContainerTable {
     long now = context.clock().nowNanos();
     DiskUsage usage = context.daemon().diskUsage();
     return containers.stream()
-        .map(
-            container ->
-                new Row(
-                    container,
-                    context.daemon().containers().image(container),
-                    usage,
-                    now,
-                    noTrunc,
-                    sized))
+        .map(container ->
+            new Row(
+                container,
+                context.daemon().containers().image(container),
+                usage,
+                now,
+                noTrunc,
+                sized))
         .toList();
   }
 

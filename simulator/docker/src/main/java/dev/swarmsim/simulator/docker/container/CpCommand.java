@@ -103,12 +103,11 @@ final class CpCommand extends Subcommand {
       checkTarget(source.isDirectory(), user.content(to).isPresent(), to);
     }
     FileTrees.moved(container.read(from), "/" + source.name(), into ? to + "/" + source.name() : to)
-        .forEach(
-            (path, content) -> {
-              if (!path.endsWith("/")) {
-                user.write(path, content);
-              }
-            });
+        .forEach((path, content) -> {
+          if (!path.endsWith("/")) {
+            user.write(path, content);
+          }
+        });
   }
 
   /** Checks a target that is not an existing directory. */

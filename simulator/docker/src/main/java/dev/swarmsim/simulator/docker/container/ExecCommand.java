@@ -83,13 +83,12 @@ final class ExecCommand extends Subcommand {
     EngineExecs execs = context.engine().execs();
     return execs
         .start(id, reader)
-        .thenCompose(
-            started -> {
-              if (interactive) {
-                execs.type(id, context.stdin().orElse(""));
-                execs.endInput(id);
-              }
-              return reader.end();
-            });
+        .thenCompose(started -> {
+          if (interactive) {
+            execs.type(id, context.stdin().orElse(""));
+            execs.endInput(id);
+          }
+          return reader.end();
+        });
   }
 }

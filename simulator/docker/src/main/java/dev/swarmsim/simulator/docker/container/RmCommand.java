@@ -38,15 +38,14 @@ final class RmCommand extends Subcommand {
         .lifecycle()
         .remove(reference, force, volumes)
         .thenRun(() -> context.print(reference))
-        .exceptionallyCompose(
-            failure -> {
-              if (force
-                  && Futures.cause(failure) instanceof EngineException error
-                  && error.status() == NOT_FOUND) {
-                context.printError(Futures.refusal(failure));
-                return Futures.done();
-              }
-              return CompletableFuture.failedFuture(failure);
-            });
+        .exceptionallyCompose(failure -> {
+          if (force
+              && Futures.cause(failure) instanceof EngineException error
+              && error.status() == NOT_FOUND) {
+            context.printError(Futures.refusal(failure));
+            return Futures.done();
+          }
+          return CompletableFuture.failedFuture(failure);
+        });
   }
 }

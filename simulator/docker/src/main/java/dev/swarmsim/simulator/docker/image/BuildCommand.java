@@ -121,11 +121,10 @@ final class BuildCommand extends Subcommand {
     return build
         .run(progress)
         .thenAccept(id -> context.printText(quiet ? id + "\n" : ""))
-        .exceptionallyCompose(
-            failure -> {
-              context.printErrorText(held.toString());
-              return ProgressLines.failed(failure);
-            });
+        .exceptionallyCompose(failure -> {
+          context.printErrorText(held.toString());
+          return ProgressLines.failed(failure);
+        });
   }
 
   private SortedMap<String, String> files(CommandContext context, String directory) {

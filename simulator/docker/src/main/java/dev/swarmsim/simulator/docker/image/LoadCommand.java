@@ -33,15 +33,14 @@ final class LoadCommand extends Subcommand {
       throw DockerException.refusal("requested load from stdin, but stdin is empty");
     }
     return Futures.done()
-        .thenRun(
-            () ->
-                context
-                    .daemon()
-                    .imageArchives()
-                    .load(
-                        LocalArchives.unpack(
-                            context, input.isEmpty() ? "-" : input, ArchiveBudget.IMAGES),
-                        ProgressLines.of(context, false)))
+        .thenRun(() ->
+            context
+                .daemon()
+                .imageArchives()
+                .load(
+                    LocalArchives.unpack(
+                        context, input.isEmpty() ? "-" : input, ArchiveBudget.IMAGES),
+                    ProgressLines.of(context, false)))
         .exceptionallyCompose(ProgressLines::failed);
   }
 }

@@ -50,10 +50,9 @@ final class LoginCommand extends Subcommand {
         .daemon()
         .images()
         .login(login)
-        .thenRun(
-            () -> {
-              context.files().logins().put(login.server().authority(), login);
-              context.print("Login Succeeded");
-            });
+        .thenRun(() -> {
+          context.files().logins().put(login.server().authority(), login);
+          context.print("Login Succeeded");
+        });
   }
 }

@@ -34,10 +34,9 @@ final class PullCommand extends Subcommand {
     }
     ImagePull pull = context.daemon().images().pull(name, context.login(name));
     return pull.accepted()
-        .thenCompose(
-            accepted ->
-                pull.report(ProgressLines.of(context, quiet))
-                    .exceptionallyCompose(ProgressLines::failed))
+        .thenCompose(accepted ->
+            pull.report(ProgressLines.of(context, quiet))
+                .exceptionallyCompose(ProgressLines::failed))
         .thenRun(() -> context.print(whole));
   }
 }

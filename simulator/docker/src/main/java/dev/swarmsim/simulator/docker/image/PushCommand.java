@@ -47,12 +47,11 @@ final class PushCommand extends Subcommand {
             complete ? given : name.tagged(),
             context.login(given),
             ProgressLines.of(context, quiet))
-        .thenRun(
-            () ->
-                context.printText(
-                    quiet
-                        ? RegistryAddress.qualified(name) + (all ? "" : ":" + name.tag()) + "\n"
-                        : ""))
+        .thenRun(() ->
+            context.printText(
+                quiet
+                    ? RegistryAddress.qualified(name) + (all ? "" : ":" + name.tag()) + "\n"
+                    : ""))
         .exceptionallyCompose(ProgressLines::failed);
   }
 }

@@ -38,14 +38,13 @@ public final class LogWatch {
     return context
         .clock()
         .sleep(PERIOD_NANOS)
-        .thenCompose(
-            ignored -> {
-              if (context.interrupted()) {
-                return new CompletableFuture<Void>();
-              }
-              look();
-              return end();
-            });
+        .thenCompose(ignored -> {
+          if (context.interrupted()) {
+            return new CompletableFuture<Void>();
+          }
+          look();
+          return end();
+        });
   }
 
   private void look() {

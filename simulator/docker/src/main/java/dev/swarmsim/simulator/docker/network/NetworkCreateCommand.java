@@ -143,14 +143,11 @@ final class NetworkCreateCommand extends Subcommand {
           .setGateway(gateway);
     }
     SpecEdits.labels(reserved)
-        .forEach(
-            (name, address) ->
-                holder(configs, subnet -> subnet.contains(address))
-                    .orElseThrow(
-                        () ->
-                            DockerException.refusal(
-                                "no matching subnet for aux-address " + address))
-                    .putReserved(name, address));
+        .forEach((name, address) ->
+            holder(configs, subnet -> subnet.contains(address))
+                .orElseThrow(
+                    () -> DockerException.refusal("no matching subnet for aux-address " + address))
+                .putReserved(name, address));
     return configs.stream().map(IpamConfig.Builder::build).toList();
   }
 

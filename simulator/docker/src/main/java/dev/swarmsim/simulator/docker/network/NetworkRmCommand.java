@@ -42,12 +42,11 @@ final class NetworkRmCommand extends Subcommand {
             reference ->
                 remove(context, reference)
                     .exceptionally(failure -> printError(context, failure, reference, rejected)))
-        .thenRun(
-            () -> {
-              if (!rejected.isEmpty()) {
-                throw DockerException.refusal("exit status 1");
-              }
-            });
+        .thenRun(() -> {
+          if (!rejected.isEmpty()) {
+            throw DockerException.refusal("exit status 1");
+          }
+        });
   }
 
   private CompletableFuture<Void> remove(CommandContext context, String reference) {
@@ -55,16 +54,15 @@ final class NetworkRmCommand extends Subcommand {
     return networks
         .find(reference, false)
         .handle((network, missing) -> Optional.ofNullable(network))
-        .thenCompose(
-            network -> {
-              if (!force && network.filter(NetworkRmCommand::isIngress).isPresent()) {
-                context.printText(WARNING);
-                if (!context.answer().equalsIgnoreCase("y")) {
-                  return Futures.done();
-                }
-              }
-              return networks.remove(reference).thenRun(() -> context.print(reference));
-            });
+        .thenCompose(network -> {
+          if (!force && network.filter(NetworkRmCommand::isIngress).isPresent()) {
+            context.printText(WARNING);
+            if (!context.answer().equalsIgnoreCase("y")) {
+              return Futures.done();
+            }
+          }
+          return networks.remove(reference).thenRun(() -> context.print(reference));
+        });
   }
 
   private static boolean isIngress(NetworkInfo network) {

@@ -27,18 +27,17 @@ record RoleChange(NodeSpec.Role role, String changed) {
     return daemon
         .nodes()
         .find(reference)
-        .thenCompose(
-            node -> {
-              if (node.getSpec().getDesiredRole() == role) {
-                context.print(
-                    "Node " + node.getId() + " is already a " + DisplayText.lower(role) + ".");
-                return Futures.done();
-              }
-              NodeSpec spec = node.getSpec().toBuilder().setDesiredRole(role).build();
-              return daemon
-                  .nodes()
-                  .update(node, spec)
-                  .thenAccept(ignored -> context.print(changed.formatted(reference)));
-            });
+        .thenCompose(node -> {
+          if (node.getSpec().getDesiredRole() == role) {
+            context.print(
+                "Node " + node.getId() + " is already a " + DisplayText.lower(role) + ".");
+            return Futures.done();
+          }
+          NodeSpec spec = node.getSpec().toBuilder().setDesiredRole(role).build();
+          return daemon
+              .nodes()
+              .update(node, spec)
+              .thenAccept(ignored -> context.print(changed.formatted(reference)));
+        });
   }
 }

@@ -25,12 +25,11 @@ public abstract class InspectingCommand extends Subcommand {
   /** Prints an empty array before the error if the request fails, as docker does. */
   protected final <T> CompletableFuture<T> orEmpty(
       CommandContext context, boolean pretty, CompletableFuture<T> asked) {
-    return asked.whenComplete(
-        (result, failure) -> {
-          if (failure != null && !pretty && !options.formatted()) {
-            context.print("[]");
-          }
-        });
+    return asked.whenComplete((result, failure) -> {
+      if (failure != null && !pretty && !options.formatted()) {
+        context.print("[]");
+      }
+    });
   }
 
   /**

@@ -21,16 +21,11 @@ final class ConfigLsCommand extends PayloadLsCommand {
     return daemon
         .configs()
         .list(filter)
-        .thenApply(
-            configs ->
-                configs.stream()
-                    .map(
-                        config ->
-                            new Payload(
-                                config.getId(),
-                                config.getSpec().getAnnotations(),
-                                config.getMeta(),
-                                ""))
-                    .toList());
+        .thenApply(configs ->
+            configs.stream()
+                .map(config ->
+                    new Payload(
+                        config.getId(), config.getSpec().getAnnotations(), config.getMeta(), ""))
+                .toList());
   }
 }

@@ -26,11 +26,10 @@ final class PayloadInput {
             : context
                 .files()
                 .read(file)
-                .orElseThrow(
-                    () ->
-                        DockerException.refusal(
-                            "error reading from %s: open %s: no such file or directory"
-                                .formatted(file, file)));
+                .orElseThrow(() ->
+                    DockerException.refusal(
+                        "error reading from %s: open %s: no such file or directory"
+                            .formatted(file, file)));
     if (text.isEmpty()) {
       throw DockerException.refusal("error reading from " + source + ": data is empty");
     }

@@ -40,9 +40,8 @@ final class PayloadText {
     }
     var text = new StringBuilder("\nLabels:");
     new TreeMap<>(labels)
-        .forEach(
-            (key, value) ->
-                text.append("\n - ").append(key).append(value.isEmpty() ? "" : "=" + value));
+        .forEach((key, value) ->
+            text.append("\n - ").append(key).append(value.isEmpty() ? "" : "=" + value));
     return text.toString();
   }
 

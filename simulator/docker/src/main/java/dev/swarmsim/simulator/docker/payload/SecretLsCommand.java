@@ -21,16 +21,14 @@ final class SecretLsCommand extends PayloadLsCommand {
     return daemon
         .secrets()
         .list(filter)
-        .thenApply(
-            secrets ->
-                secrets.stream()
-                    .map(
-                        secret ->
-                            new Payload(
-                                secret.getId(),
-                                secret.getSpec().getAnnotations(),
-                                secret.getMeta(),
-                                secret.getSpec().getDriver().getName()))
-                    .toList());
+        .thenApply(secrets ->
+            secrets.stream()
+                .map(secret ->
+                    new Payload(
+                        secret.getId(),
+                        secret.getSpec().getAnnotations(),
+                        secret.getMeta(),
+                        secret.getSpec().getDriver().getName()))
+                .toList());
   }
 }

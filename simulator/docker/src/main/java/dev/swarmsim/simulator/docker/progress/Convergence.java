@@ -68,17 +68,15 @@ public final class Convergence {
     return daemon
         .services()
         .find(reference)
-        .thenCompose(
-            service ->
-                daemon
-                    .tasks()
-                    .ofServices(List.of(service.getId()))
-                    .thenCompose(
-                        tasks ->
-                            daemon
-                                .nodes()
-                                .candidates(nodeIds(tasks))
-                                .thenApply(nodes -> look(service, tasks, nodes))));
+        .thenCompose(service ->
+            daemon
+                .tasks()
+                .ofServices(List.of(service.getId()))
+                .thenCompose(tasks ->
+                    daemon
+                        .nodes()
+                        .candidates(nodeIds(tasks))
+                        .thenApply(nodes -> look(service, tasks, nodes))));
   }
 
   /**

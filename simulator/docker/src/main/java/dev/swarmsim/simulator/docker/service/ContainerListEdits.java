@@ -154,12 +154,11 @@ final class ContainerListEdits {
     List<String> hosts = new ArrayList<>(before);
     for (String removed : hostRm) {
       String[] parts = removed.split(":", 2);
-      hosts.removeIf(
-          line -> {
-            String[] words = line.split("\\s+");
-            boolean named = List.of(words).subList(1, words.length).contains(parts[0]);
-            return named && (parts.length == 1 || words[0].equals(parts[1]));
-          });
+      hosts.removeIf(line -> {
+        String[] words = line.split("\\s+");
+        boolean named = List.of(words).subList(1, words.length).contains(parts[0]);
+        return named && (parts.length == 1 || words[0].equals(parts[1]));
+      });
     }
     for (String line : hostAdd) {
       if (!hosts.contains(line)) {

@@ -71,20 +71,16 @@ final class ReferenceEdits {
         .daemon()
         .networks()
         .candidatesInSwarm(networkRm)
-        .thenApply(
-            networks -> {
-              List<NetworkAttachmentConfig> kept = new ArrayList<>(task.getNetworksList());
-              for (String removed : networkRm) {
-                String id =
-                    Lookup.SWARM_NETWORKS
-                        .search(networks, removed)
-                        .map(Network::getId)
-                        .orElse(removed);
-                kept.removeIf(network -> network.getTarget().equals(id));
-              }
-              kept.addAll(networkAdd);
-              return edited.clearNetworks().addAllNetworks(kept).build();
-            });
+        .thenApply(networks -> {
+          List<NetworkAttachmentConfig> kept = new ArrayList<>(task.getNetworksList());
+          for (String removed : networkRm) {
+            String id =
+                Lookup.SWARM_NETWORKS.search(networks, removed).map(Network::getId).orElse(removed);
+            kept.removeIf(network -> network.getTarget().equals(id));
+          }
+          kept.addAll(networkAdd);
+          return edited.clearNetworks().addAllNetworks(kept).build();
+        });
   }
 
   boolean changesNetworks() {

@@ -40,16 +40,15 @@ final class References {
         .daemon()
         .secrets()
         .candidates(requested.stream().map(SecretReference::getSecretName).toList())
-        .thenApply(
-            secrets -> {
-              List<SecretReference> found = new ArrayList<>();
-              for (SecretReference reference : requested) {
-                found.add(reference.toBuilder().setSecretId(secretId(secrets, reference)).build());
-              }
-              var resolved = spec.toBuilder();
-              resolved.getTaskBuilder().getContainerBuilder().clearSecrets().addAllSecrets(found);
-              return resolved.build();
-            });
+        .thenApply(secrets -> {
+          List<SecretReference> found = new ArrayList<>();
+          for (SecretReference reference : requested) {
+            found.add(reference.toBuilder().setSecretId(secretId(secrets, reference)).build());
+          }
+          var resolved = spec.toBuilder();
+          resolved.getTaskBuilder().getContainerBuilder().clearSecrets().addAllSecrets(found);
+          return resolved.build();
+        });
   }
 
   private static String secretId(List<Secret> secrets, SecretReference reference) {
@@ -70,16 +69,15 @@ final class References {
         .daemon()
         .configs()
         .candidates(requested.stream().map(ConfigReference::getConfigName).toList())
-        .thenApply(
-            configs -> {
-              List<ConfigReference> found = new ArrayList<>();
-              for (ConfigReference reference : requested) {
-                found.add(reference.toBuilder().setConfigId(configId(configs, reference)).build());
-              }
-              var resolved = spec.toBuilder();
-              resolved.getTaskBuilder().getContainerBuilder().clearConfigs().addAllConfigs(found);
-              return resolved.build();
-            });
+        .thenApply(configs -> {
+          List<ConfigReference> found = new ArrayList<>();
+          for (ConfigReference reference : requested) {
+            found.add(reference.toBuilder().setConfigId(configId(configs, reference)).build());
+          }
+          var resolved = spec.toBuilder();
+          resolved.getTaskBuilder().getContainerBuilder().clearConfigs().addAllConfigs(found);
+          return resolved.build();
+        });
   }
 
   private static String configId(List<Config> configs, ConfigReference reference) {

@@ -134,14 +134,13 @@ final class ServiceCreateCommand extends Subcommand {
         .named(spec.build())
         .thenCompose(named -> References.resolve(context, named))
         .thenApply(References::sortNetworks)
-        .thenCompose(
-            sorted ->
-                ServiceImages.prepare(
-                    context,
-                    sorted,
-                    ServiceSpec.getDefaultInstance(),
-                    runtime.registryAuth(),
-                    !container.noResolveImage()))
+        .thenCompose(sorted ->
+            ServiceImages.prepare(
+                context,
+                sorted,
+                ServiceSpec.getDefaultInstance(),
+                runtime.registryAuth(),
+                !container.noResolveImage()))
         .thenCompose(context.daemon().services()::create)
         .thenCompose(service -> created(context, service));
   }

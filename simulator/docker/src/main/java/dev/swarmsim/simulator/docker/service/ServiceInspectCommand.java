@@ -29,17 +29,14 @@ final class ServiceInspectCommand extends InspectingCommand {
   public CompletableFuture<Void> run(CommandContext context) {
     var daemon = context.daemon();
     return orEmpty(context, pretty, daemon.services().candidates(arguments()))
-        .thenCompose(
-            services -> {
-              boolean named =
-                  pretty
-                      && services.stream()
-                          .anyMatch(service -> service.getSpec().getTask().getNetworksCount() > 0);
-              return (named
-                      ? daemon.networks().listInSwarm()
-                      : CompletableFuture.completedFuture(NONE))
-                  .thenAccept(networks -> print(context, services, networks));
-            });
+        .thenCompose(services -> {
+          boolean named =
+              pretty
+                  && services.stream()
+                      .anyMatch(service -> service.getSpec().getTask().getNetworksCount() > 0);
+          return (named ? daemon.networks().listInSwarm() : CompletableFuture.completedFuture(NONE))
+              .thenAccept(networks -> print(context, services, networks));
+        });
   }
 
   private void print(CommandContext context, List<Service> services, List<Network> networks) {

@@ -54,14 +54,13 @@ final class ServiceLogsCommand extends Subcommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
     return look(context)
-        .thenCompose(
-            found -> {
-              LogFilter.requireSwarmTail(options.filter(context, "").tail());
-              for (Task task : found.tasks()) {
-                options.print(context, context.engine().taskLogs(task), prefix(task, found));
-              }
-              return options.follow() ? follow(context, found) : Futures.done();
-            });
+        .thenCompose(found -> {
+          LogFilter.requireSwarmTail(options.filter(context, "").tail());
+          for (Task task : found.tasks()) {
+            options.print(context, context.engine().taskLogs(task), prefix(task, found));
+          }
+          return options.follow() ? follow(context, found) : Futures.done();
+        });
   }
 
   /** The requested tasks and the host names of all nodes by id. */
@@ -72,19 +71,16 @@ final class ServiceLogsCommand extends Subcommand {
     return daemon
         .services()
         .list()
-        .thenCompose(
-            services ->
-                daemon
-                    .tasks()
-                    .list()
-                    .thenCompose(
-                        tasks ->
-                            daemon
-                                .nodes()
-                                .list()
-                                .thenApply(
-                                    nodes ->
-                                        new Found(requested(services, tasks), hostnames(nodes)))));
+        .thenCompose(services ->
+            daemon
+                .tasks()
+                .list()
+                .thenCompose(tasks ->
+                    daemon
+                        .nodes()
+                        .list()
+                        .thenApply(
+                            nodes -> new Found(requested(services, tasks), hostnames(nodes)))));
   }
 
   private static Map<String, String> hostnames(List<Node> nodes) {

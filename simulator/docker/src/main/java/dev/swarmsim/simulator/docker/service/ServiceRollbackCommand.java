@@ -29,12 +29,11 @@ final class ServiceRollbackCommand extends Subcommand {
         .services()
         .find(reference)
         .thenCompose(daemon.services()::rollback)
-        .thenCompose(
-            ignored -> {
-              context.print(reference);
-              return wait.detach()
-                  ? Futures.done()
-                  : new Convergence(context, reference, wait.quiet()).await();
-            });
+        .thenCompose(ignored -> {
+          context.print(reference);
+          return wait.detach()
+              ? Futures.done()
+              : new Convergence(context, reference, wait.quiet()).await();
+        });
   }
 }

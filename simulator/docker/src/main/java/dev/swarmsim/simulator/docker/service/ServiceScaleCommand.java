@@ -74,19 +74,17 @@ final class ServiceScaleCommand extends Subcommand {
     List<String> scaled = new ArrayList<>();
     List<String> refusals = new ArrayList<>();
     return named(targets(), Target::service, refusals, target -> scale(context, target, scaled))
-        .thenCompose(
-            ignored ->
-                named(
-                    detach ? List.of() : scaled,
-                    Function.identity(),
-                    refusals,
-                    service -> new Convergence(context, service, false).await()))
-        .thenAccept(
-            ignored -> {
-              if (!refusals.isEmpty()) {
-                throw DockerException.refusal(String.join("\n", refusals));
-              }
-            });
+        .thenCompose(ignored ->
+            named(
+                detach ? List.of() : scaled,
+                Function.identity(),
+                refusals,
+                service -> new Convergence(context, service, false).await()))
+        .thenAccept(ignored -> {
+          if (!refusals.isEmpty()) {
+            throw DockerException.refusal(String.join("\n", refusals));
+          }
+        });
   }
 
   private static CompletableFuture<Void> scale(
@@ -95,14 +93,12 @@ final class ServiceScaleCommand extends Subcommand {
         .daemon()
         .services()
         .find(target.service())
-        .thenCompose(
-            service ->
-                context.daemon().services().update(service, scaled(service, replicas(target))))
-        .thenAccept(
-            ignored -> {
-              context.print(target.service() + " scaled to " + target.replicas());
-              scaled.add(target.service());
-            });
+        .thenCompose(service ->
+            context.daemon().services().update(service, scaled(service, replicas(target))))
+        .thenAccept(ignored -> {
+          context.print(target.service() + " scaled to " + target.replicas());
+          scaled.add(target.service());
+        });
   }
 
   private static ServiceSpec scaled(Service service, long replicas) {
@@ -129,10 +125,9 @@ final class ServiceScaleCommand extends Subcommand {
         item ->
             Futures.done()
                 .thenCompose(ignored -> action.apply(item))
-                .exceptionally(
-                    failure -> {
-                      refusals.add(name.apply(item) + ": " + Futures.refusal(failure));
-                      return null;
-                    }));
+                .exceptionally(failure -> {
+                  refusals.add(name.apply(item) + ": " + Futures.refusal(failure));
+                  return null;
+                }));
   }
 }

@@ -114,34 +114,30 @@ final class ServiceUpdateCommand extends Subcommand {
     return daemon
         .services()
         .find(reference)
-        .thenCompose(
-            service ->
-                resolved(context, edited(service, context.environment()))
-                    .thenCompose(
-                        spec ->
-                            ServiceImages.prepare(
-                                context,
-                                spec,
-                                service.getSpec(),
-                                runtime.registryAuth(),
-                                !container.noResolveImage()))
-                    .thenCompose(spec -> daemon.services().update(service, spec)))
-        .thenCompose(
-            ignored -> {
-              context.print(reference);
-              return wait.detach()
-                  ? Futures.done()
-                  : new Convergence(context, reference, wait.quiet()).await();
-            });
+        .thenCompose(service ->
+            resolved(context, edited(service, context.environment()))
+                .thenCompose(spec ->
+                    ServiceImages.prepare(
+                        context,
+                        spec,
+                        service.getSpec(),
+                        runtime.registryAuth(),
+                        !container.noResolveImage()))
+                .thenCompose(spec -> daemon.services().update(service, spec)))
+        .thenCompose(ignored -> {
+          context.print(reference);
+          return wait.detach()
+              ? Futures.done()
+              : new Convergence(context, reference, wait.quiet()).await();
+        });
   }
 
   private CompletableFuture<ServiceSpec> resolved(CommandContext context, ServiceSpec spec) {
     return references
         .applyTo(context, spec.getTask())
         .thenCompose(task -> References.resolve(context, spec.toBuilder().setTask(task).build()))
-        .thenApply(
-            resolved ->
-                references.changesNetworks() ? References.sortNetworks(resolved) : resolved);
+        .thenApply(resolved ->
+            references.changesNetworks() ? References.sortNetworks(resolved) : resolved);
   }
 
   private ServiceSpec edited(Service service, UserEnvironment environment) {

@@ -68,14 +68,13 @@ final class StackDeployment {
   private CompletableFuture<Void> prune() {
     List<String> kept = compose.serviceNames().stream().map(namespace::scope).toList();
     return services()
-        .thenCompose(
-            services ->
-                inTurn(
-                    services.stream().filter(service -> !kept.contains(name(service))).toList(),
-                    service -> {
-                      context.print("Removing service " + name(service));
-                      return done(context.daemon().services().remove(service));
-                    }));
+        .thenCompose(services ->
+            inTurn(
+                services.stream().filter(service -> !kept.contains(name(service))).toList(),
+                service -> {
+                  context.print("Removing service " + name(service));
+                  return done(context.daemon().services().remove(service));
+                }));
   }
 
   private CompletableFuture<Void> checkExternalNetworks() {
@@ -95,16 +94,14 @@ final class StackDeployment {
         .engine()
         .networks()
         .list()
-        .thenCompose(
-            networks -> {
-              SortedMap<String, NetworkInfo> there = byName(networks, NetworkInfo::name);
-              return inTurn(
-                  context
-                      .tieBreak()
-                      .sorted(converter.networks(), spec -> spec.getAnnotations().getName()),
-                  spec ->
-                      put(spec, Optional.ofNullable(there.get(spec.getAnnotations().getName()))));
-            });
+        .thenCompose(networks -> {
+          SortedMap<String, NetworkInfo> there = byName(networks, NetworkInfo::name);
+          return inTurn(
+              context
+                  .tieBreak()
+                  .sorted(converter.networks(), spec -> spec.getAnnotations().getName()),
+              spec -> put(spec, Optional.ofNullable(there.get(spec.getAnnotations().getName()))));
+        });
   }
 
   private static void checkExternal(List<NetworkInfo> networks, String name) {
@@ -149,14 +146,13 @@ final class StackDeployment {
         : daemon
             .secrets()
             .list()
-            .thenCompose(
-                secrets -> {
-                  SortedMap<String, Secret> there =
-                      byName(secrets, known -> known.getSpec().getAnnotations().getName());
-                  return inTurn(
-                      context.tieBreak().sorted(specs, spec -> spec.getAnnotations().getName()),
-                      spec -> put(spec, there));
-                });
+            .thenCompose(secrets -> {
+              SortedMap<String, Secret> there =
+                  byName(secrets, known -> known.getSpec().getAnnotations().getName());
+              return inTurn(
+                  context.tieBreak().sorted(specs, spec -> spec.getAnnotations().getName()),
+                  spec -> put(spec, there));
+            });
   }
 
   private CompletableFuture<Void> put(SecretSpec spec, SortedMap<String, Secret> there) {
@@ -180,14 +176,13 @@ final class StackDeployment {
         : daemon
             .configs()
             .list()
-            .thenCompose(
-                configs -> {
-                  SortedMap<String, Config> there =
-                      byName(configs, known -> known.getSpec().getAnnotations().getName());
-                  return inTurn(
-                      context.tieBreak().sorted(specs, spec -> spec.getAnnotations().getName()),
-                      spec -> put(spec, there));
-                });
+            .thenCompose(configs -> {
+              SortedMap<String, Config> there =
+                  byName(configs, known -> known.getSpec().getAnnotations().getName());
+              return inTurn(
+                  context.tieBreak().sorted(specs, spec -> spec.getAnnotations().getName()),
+                  spec -> put(spec, there));
+            });
   }
 
   private CompletableFuture<Void> put(ConfigSpec spec, SortedMap<String, Config> there) {
@@ -210,37 +205,32 @@ final class StackDeployment {
         compose.uses("secrets")
             ? daemon.secrets().list()
             : CompletableFuture.completedFuture(List.of());
-    return secrets.thenCompose(
-        ofSecrets -> {
-          CompletableFuture<List<Config>> configs =
-              compose.uses("configs")
-                  ? daemon.configs().list()
-                  : CompletableFuture.completedFuture(List.of());
-          return configs.thenApply(
-              ofConfigs -> {
-                var secretIds = new TreeMap<String, String>();
-                ofSecrets.forEach(
-                    secret ->
-                        secretIds.put(secret.getSpec().getAnnotations().getName(), secret.getId()));
-                var configIds = new TreeMap<String, String>();
-                ofConfigs.forEach(
-                    config ->
-                        configIds.put(config.getSpec().getAnnotations().getName(), config.getId()));
-                return converted(() -> converter.services(secretIds, configIds));
-              });
-        });
+    return secrets.thenCompose(ofSecrets -> {
+      CompletableFuture<List<Config>> configs =
+          compose.uses("configs")
+              ? daemon.configs().list()
+              : CompletableFuture.completedFuture(List.of());
+      return configs.thenApply(ofConfigs -> {
+        var secretIds = new TreeMap<String, String>();
+        ofSecrets.forEach(
+            secret -> secretIds.put(secret.getSpec().getAnnotations().getName(), secret.getId()));
+        var configIds = new TreeMap<String, String>();
+        ofConfigs.forEach(
+            config -> configIds.put(config.getSpec().getAnnotations().getName(), config.getId()));
+        return converted(() -> converter.services(secretIds, configIds));
+      });
+    });
   }
 
   private CompletableFuture<List<String>> deployServices(List<ServiceSpec> specs) {
     var ids = new ArrayList<String>();
     return services()
-        .thenCompose(
-            services -> {
-              Map<String, Service> there = byName(services, StackDeployment::name);
-              return inTurn(
-                  context.tieBreak().sorted(specs, spec -> spec.getAnnotations().getName()),
-                  spec -> put(spec, there, ids));
-            })
+        .thenCompose(services -> {
+          Map<String, Service> there = byName(services, StackDeployment::name);
+          return inTurn(
+              context.tieBreak().sorted(specs, spec -> spec.getAnnotations().getName()),
+              spec -> put(spec, there, ids));
+        })
         .thenApply(ignored -> ids);
   }
 
@@ -267,14 +257,13 @@ final class StackDeployment {
   private CompletableFuture<ServiceSpec> prepare(ServiceSpec spec, ServiceSpec previous) {
     return prepareImage
         .apply(spec, previous)
-        .thenApply(
-            prepared -> {
-              Optional<String> error = converter.rejection(spec.getAnnotations().getName());
-              if (error.isPresent()) {
-                throw DockerException.daemon(error.get());
-              }
-              return prepared;
-            });
+        .thenApply(prepared -> {
+          Optional<String> error = converter.rejection(spec.getAnnotations().getName());
+          if (error.isPresent()) {
+            throw DockerException.daemon(error.get());
+          }
+          return prepared;
+        });
   }
 
   /**
@@ -299,15 +288,12 @@ final class StackDeployment {
         .daemon()
         .services()
         .list()
-        .thenApply(
-            all ->
-                all.stream()
-                    .filter(
-                        service ->
-                            Namespace.of(service.getSpec().getAnnotations())
-                                .equals(namespace.name()))
-                    .sorted(Comparator.comparing(StackDeployment::name))
-                    .toList());
+        .thenApply(all ->
+            all.stream()
+                .filter(service ->
+                    Namespace.of(service.getSpec().getAnnotations()).equals(namespace.name()))
+                .sorted(Comparator.comparing(StackDeployment::name))
+                .toList());
   }
 
   private static String name(Service service) {
@@ -336,10 +322,9 @@ final class StackDeployment {
 
   private static CompletableFuture<Void> withErrorPrefix(
       String what, CompletableFuture<Void> future) {
-    return future.exceptionally(
-        failure -> {
-          throw DockerException.refusal(what + ": " + Futures.refusal(failure));
-        });
+    return future.exceptionally(failure -> {
+      throw DockerException.refusal(what + ": " + Futures.refusal(failure));
+    });
   }
 
   private interface Conversion<T> {

@@ -59,12 +59,11 @@ final class StackRmCommand extends Subcommand {
               .thenCompose(ignored -> holdings(context, stack))
               .thenCompose(holdings -> remove(context, stack, holdings, failed));
     }
-    return chain.thenAccept(
-        ignored -> {
-          if (!failed.isEmpty()) {
-            throw DockerException.refusal(String.join("\n", failed));
-          }
-        });
+    return chain.thenAccept(ignored -> {
+      if (!failed.isEmpty()) {
+        throw DockerException.refusal(String.join("\n", failed));
+      }
+    });
   }
 
   private static CompletableFuture<StackObjects> holdings(CommandContext context, String stack) {
@@ -73,25 +72,20 @@ final class StackRmCommand extends Subcommand {
         .daemon()
         .services()
         .list()
-        .thenCompose(
-            services ->
-                networks(context)
-                    .thenCompose(
-                        networks ->
-                            daemon
-                                .secrets()
-                                .list()
-                                .thenCombine(
-                                    daemon.configs().list(),
-                                    (secrets, configs) ->
-                                        new StackObjects(
-                                            of(stack, services, s -> s.getSpec().getAnnotations()),
-                                            of(stack, secrets, s -> s.getSpec().getAnnotations()),
-                                            of(stack, configs, c -> c.getSpec().getAnnotations()),
-                                            of(
-                                                stack,
-                                                networks,
-                                                n -> n.getSpec().getAnnotations())))));
+        .thenCompose(services ->
+            networks(context)
+                .thenCompose(networks ->
+                    daemon
+                        .secrets()
+                        .list()
+                        .thenCombine(
+                            daemon.configs().list(),
+                            (secrets, configs) ->
+                                new StackObjects(
+                                    of(stack, services, s -> s.getSpec().getAnnotations()),
+                                    of(stack, secrets, s -> s.getSpec().getAnnotations()),
+                                    of(stack, configs, c -> c.getSpec().getAnnotations()),
+                                    of(stack, networks, n -> n.getSpec().getAnnotations())))));
   }
 
   /** Lists the node's networks, including removed ones that are still in use here. */
@@ -119,50 +113,45 @@ final class StackRmCommand extends Subcommand {
     var removals = new Removals(context);
     holdings.services().stream()
         .sorted(Comparator.comparing(service -> service.getSpec().getAnnotations().getName()))
-        .forEach(
-            service ->
-                removals.add(
-                    "service",
-                    service.getSpec().getAnnotations(),
-                    service.getId(),
-                    () -> context.daemon().services().remove(service)));
+        .forEach(service ->
+            removals.add(
+                "service",
+                service.getSpec().getAnnotations(),
+                service.getId(),
+                () -> context.daemon().services().remove(service)));
     holdings
         .secrets()
-        .forEach(
-            secret ->
-                removals.add(
-                    "secret",
-                    secret.getSpec().getAnnotations(),
-                    secret.getId(),
-                    () -> daemon.secrets().remove(secret)));
+        .forEach(secret ->
+            removals.add(
+                "secret",
+                secret.getSpec().getAnnotations(),
+                secret.getId(),
+                () -> daemon.secrets().remove(secret)));
     holdings
         .configs()
-        .forEach(
-            config ->
-                removals.add(
-                    "config",
-                    config.getSpec().getAnnotations(),
-                    config.getId(),
-                    () -> daemon.configs().remove(config)));
+        .forEach(config ->
+            removals.add(
+                "config",
+                config.getSpec().getAnnotations(),
+                config.getId(),
+                () -> daemon.configs().remove(config)));
     holdings
         .networks()
-        .forEach(
-            network ->
-                removals.add(
-                    "network",
-                    network.getSpec().getAnnotations(),
-                    network.getId(),
-                    () -> context.engine().networks().remove(network.getId())));
+        .forEach(network ->
+            removals.add(
+                "network",
+                network.getSpec().getAnnotations(),
+                network.getId(),
+                () -> context.engine().networks().remove(network.getId())));
     return removals
         .all()
-        .thenCompose(
-            well -> {
-              if (!well) {
-                failed.add("failed to remove some resources from stack: " + stack);
-                return Futures.done();
-              }
-              return detach ? Futures.done() : tasksGone(context, stack);
-            });
+        .thenCompose(well -> {
+          if (!well) {
+            failed.add("failed to remove some resources from stack: " + stack);
+            return Futures.done();
+          }
+          return detach ? Futures.done() : tasksGone(context, stack);
+        });
   }
 
   /** Removes objects in order, reporting errors and continuing. */
@@ -177,21 +166,18 @@ final class StackRmCommand extends Subcommand {
     void add(
         String kind, Annotations annotations, String id, Supplier<CompletableFuture<?>> removal) {
       chain =
-          chain.thenCompose(
-              well -> {
-                context.print("Removing %s %s".formatted(kind, annotations.getName()));
-                return removal
-                    .get()
-                    .thenApply(ignored -> well)
-                    .exceptionally(
-                        failure -> {
-                          // Docker ends this line with no newline.
-                          context.printErrorText(
-                              "Failed to remove %s %s: %s"
-                                  .formatted(kind, id, Futures.refusal(failure)));
-                          return false;
-                        });
-              });
+          chain.thenCompose(well -> {
+            context.print("Removing %s %s".formatted(kind, annotations.getName()));
+            return removal
+                .get()
+                .thenApply(ignored -> well)
+                .exceptionally(failure -> {
+                  // Docker ends this line with no newline.
+                  context.printErrorText(
+                      "Failed to remove %s %s: %s".formatted(kind, id, Futures.refusal(failure)));
+                  return false;
+                });
+          });
     }
 
     CompletableFuture<Boolean> all() {
@@ -204,19 +190,15 @@ final class StackRmCommand extends Subcommand {
         .daemon()
         .tasks()
         .list()
-        .thenCompose(
-            tasks -> {
-              boolean gone =
-                  tasks.stream()
-                      .filter(task -> Namespace.of(task.getServiceAnnotations()).equals(stack))
-                      .noneMatch(StackRmCommand::lives);
-              return gone || context.interrupted()
-                  ? Futures.done()
-                  : context
-                      .clock()
-                      .sleep(POLL_NANOS)
-                      .thenCompose(ignored -> tasksGone(context, stack));
-            });
+        .thenCompose(tasks -> {
+          boolean gone =
+              tasks.stream()
+                  .filter(task -> Namespace.of(task.getServiceAnnotations()).equals(stack))
+                  .noneMatch(StackRmCommand::lives);
+          return gone || context.interrupted()
+              ? Futures.done()
+              : context.clock().sleep(POLL_NANOS).thenCompose(ignored -> tasksGone(context, stack));
+        });
   }
 
   private static boolean lives(Task task) {

@@ -24,11 +24,10 @@ final class Availabilities {
    */
   static NodeSpec.Availability ofNewNode(String text) {
     return find(text)
-        .orElseThrow(
-            () ->
-                DockerException.refusal(
-                    "invalid availability \""
-                        + text
-                        + "\", only active, pause and drain are supported"));
+        .orElseThrow(() ->
+            DockerException.refusal(
+                "invalid availability \""
+                    + text
+                    + "\", only active, pause and drain are supported"));
   }
 }

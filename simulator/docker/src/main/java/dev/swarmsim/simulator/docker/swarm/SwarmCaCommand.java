@@ -52,17 +52,16 @@ final class SwarmCaCommand extends Subcommand {
     return daemon
         .swarm()
         .inspect()
-        .thenCompose(
-            cluster -> {
-              if (!rotate) {
-                refuseExpiry();
-                return show(context, cluster);
-              }
-              return daemon
-                  .swarm()
-                  .update(rotation(cluster))
-                  .thenCompose(ignored -> detach ? Futures.done() : attach(context));
-            });
+        .thenCompose(cluster -> {
+          if (!rotate) {
+            refuseExpiry();
+            return show(context, cluster);
+          }
+          return daemon
+              .swarm()
+              .update(rotation(cluster))
+              .thenCompose(ignored -> detach ? Futures.done() : attach(context));
+        });
   }
 
   private void refuseExpiry() {
@@ -104,17 +103,16 @@ final class SwarmCaCommand extends Subcommand {
         .daemon()
         .swarm()
         .inspect()
-        .thenCompose(
-            cluster -> {
-              boolean done = cluster.getRootRotation().isEmpty();
-              if (!quiet) {
-                context.print("desired root digest: sha256:" + root(cluster).digestHex());
-              }
-              if (!done && !context.interrupted()) {
-                return context.clock().sleep(LOOK_NANOS).thenCompose(slept -> watch(context));
-              }
-              return quiet ? Futures.done() : show(context, cluster);
-            });
+        .thenCompose(cluster -> {
+          boolean done = cluster.getRootRotation().isEmpty();
+          if (!quiet) {
+            context.print("desired root digest: sha256:" + root(cluster).digestHex());
+          }
+          if (!done && !context.interrupted()) {
+            return context.clock().sleep(LOOK_NANOS).thenCompose(slept -> watch(context));
+          }
+          return quiet ? Futures.done() : show(context, cluster);
+        });
   }
 
   private static JoinToken root(Cluster cluster) {

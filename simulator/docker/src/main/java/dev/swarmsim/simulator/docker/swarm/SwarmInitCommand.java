@@ -77,16 +77,14 @@ final class SwarmInitCommand extends Subcommand {
                 addresses.listen().port()),
             addresses.listen(),
             addresses.dataPath())
-        .thenCompose(
-            id -> {
-              context.print("Swarm initialized: current node (" + id + ") is now a manager.\n");
-              return JoinAdvice.print(context, false);
-            })
-        .thenAccept(
-            ignored ->
-                context.print(
-                    "To add a manager to this swarm, run 'docker swarm join-token manager' and"
-                        + " follow the instructions."))
+        .thenCompose(id -> {
+          context.print("Swarm initialized: current node (" + id + ") is now a manager.\n");
+          return JoinAdvice.print(context, false);
+        })
+        .thenAccept(ignored ->
+            context.print(
+                "To add a manager to this swarm, run 'docker swarm join-token manager' and"
+                    + " follow the instructions."))
         .thenCompose(ignored -> printEnd(context, settings.getAutoLockManagers()));
   }
 

@@ -40,8 +40,7 @@ final class SwarmJoinCommand extends Subcommand {
                 addresses.listen().port()),
             addresses.advertised(),
             addresses.dataPath())
-        .thenAccept(
-            role ->
-                context.print("This node joined a swarm as a " + DisplayText.lower(role) + "."));
+        .thenAccept(role ->
+            context.print("This node joined a swarm as a " + DisplayText.lower(role) + "."));
   }
 }

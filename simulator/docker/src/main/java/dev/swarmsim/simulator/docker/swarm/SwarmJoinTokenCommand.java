@@ -48,13 +48,12 @@ final class SwarmJoinTokenCommand extends Subcommand {
         .swarm()
         .inspect()
         .thenCompose(cluster -> daemon.swarm().update(rotation(cluster)))
-        .thenAccept(
-            ignored -> {
-              if (!quiet) {
-                context.print(
-                    "Successfully rotated %s join token.\n".formatted(arguments().getFirst()));
-              }
-            });
+        .thenAccept(ignored -> {
+          if (!quiet) {
+            context.print(
+                "Successfully rotated %s join token.\n".formatted(arguments().getFirst()));
+          }
+        });
   }
 
   private ControlRequest.UpdateCluster rotation(Cluster cluster) {

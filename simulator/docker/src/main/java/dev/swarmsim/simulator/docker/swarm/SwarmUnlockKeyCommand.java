@@ -39,12 +39,11 @@ final class SwarmUnlockKeyCommand extends Subcommand {
         .swarm()
         .inspect()
         .thenCompose(cluster -> daemon.swarm().update(rotation(cluster)))
-        .thenAccept(
-            ignored -> {
-              if (!quiet) {
-                context.print("Successfully rotated manager unlock key.");
-              }
-            });
+        .thenAccept(ignored -> {
+          if (!quiet) {
+            context.print("Successfully rotated manager unlock key.");
+          }
+        });
   }
 
   private static ControlRequest.UpdateCluster rotation(Cluster cluster) {
@@ -63,14 +62,13 @@ final class SwarmUnlockKeyCommand extends Subcommand {
         .daemon()
         .swarm()
         .unlockKey()
-        .exceptionally(
-            failure -> {
-              if (Futures.cause(failure) instanceof EngineException) {
-                throw DockerException.refusal(
-                    "could not fetch unlock key: " + Futures.refusal(failure));
-              }
-              throw new CompletionException(Futures.cause(failure));
-            });
+        .exceptionally(failure -> {
+          if (Futures.cause(failure) instanceof EngineException) {
+            throw DockerException.refusal(
+                "could not fetch unlock key: " + Futures.refusal(failure));
+          }
+          throw new CompletionException(Futures.cause(failure));
+        });
   }
 
   private void print(CommandContext context, String key) {

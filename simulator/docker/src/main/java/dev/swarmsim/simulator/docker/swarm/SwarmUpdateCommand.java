@@ -62,18 +62,16 @@ final class SwarmUpdateCommand extends Subcommand {
                 .setVersion(cluster.getMeta().getVersion())
                 .setSpec(requested)
                 .build())
-        .thenCompose(
-            ignored -> {
-              context.print("Swarm updated.");
-              return locks
-                  ? context.daemon().swarm().unlockKey()
-                  : CompletableFuture.completedFuture("");
-            })
-        .thenAccept(
-            key -> {
-              if (locks) {
-                UnlockAdvice.print(context, key);
-              }
-            });
+        .thenCompose(ignored -> {
+          context.print("Swarm updated.");
+          return locks
+              ? context.daemon().swarm().unlockKey()
+              : CompletableFuture.completedFuture("");
+        })
+        .thenAccept(key -> {
+          if (locks) {
+            UnlockAdvice.print(context, key);
+          }
+        });
   }
 }

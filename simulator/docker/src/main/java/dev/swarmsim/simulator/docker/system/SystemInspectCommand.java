@@ -62,9 +62,8 @@ final class SystemInspectCommand extends InspectingCommand {
         context,
         reference ->
             search(context, reference)
-                .thenApply(
-                    found ->
-                        found.orElseThrow(() -> DockerException.refusal(missing + reference))));
+                .thenApply(found ->
+                    found.orElseThrow(() -> DockerException.refusal(missing + reference))));
   }
 
   private CompletableFuture<Optional<Map<String, Object>>> search(
@@ -93,12 +92,11 @@ final class SystemInspectCommand extends InspectingCommand {
     return Futures.done()
         .thenCompose(ignored -> inspect(context, kind, reference))
         .thenApply(Optional::of)
-        .exceptionallyCompose(
-            failure ->
-                Futures.cause(failure) instanceof EngineException error
-                        && (error.status() == NOT_FOUND || error.status() == NOT_A_MANAGER)
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Futures.cause(failure) instanceof EngineException error
+                    && (error.status() == NOT_FOUND || error.status() == NOT_A_MANAGER)
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : CompletableFuture.failedFuture(failure));
   }
 
   private static CompletableFuture<Map<String, Object>> inspect(

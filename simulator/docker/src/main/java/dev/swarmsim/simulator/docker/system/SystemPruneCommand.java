@@ -58,22 +58,20 @@ final class SystemPruneCommand extends Subcommand {
         .thenAccept(ids -> Removed.print(context, "Deleted Containers:", ids))
         .thenCompose(ignored -> daemon.networks().prune(options.filters()))
         .thenAccept(names -> Removed.print(context, "Deleted Networks:", names))
-        .thenAccept(
-            ignored -> {
-              if (volumes) {
-                Removed.print(
-                    context, "Deleted Volumes:", daemon.volumes().prune(options.filters()));
-              }
-              Removed.print(
-                  context,
-                  "Deleted Images:",
-                  daemon
-                      .images()
-                      .prune(options.filters().with("dangling", Boolean.toString(!all)))
-                      .stream()
-                      .map(one -> one.what().toLowerCase(Locale.ROOT) + ": " + one.name())
-                      .toList());
-              context.print("Total reclaimed space: " + HumanSize.decimal(reclaimed.getAsLong()));
-            });
+        .thenAccept(ignored -> {
+          if (volumes) {
+            Removed.print(context, "Deleted Volumes:", daemon.volumes().prune(options.filters()));
+          }
+          Removed.print(
+              context,
+              "Deleted Images:",
+              daemon
+                  .images()
+                  .prune(options.filters().with("dangling", Boolean.toString(!all)))
+                  .stream()
+                  .map(one -> one.what().toLowerCase(Locale.ROOT) + ": " + one.name())
+                  .toList());
+          context.print("Total reclaimed space: " + HumanSize.decimal(reclaimed.getAsLong()));
+        });
   }
 }

@@ -43,9 +43,8 @@ public final class TaskTable {
     this.options = options;
 
     if (!options.noResolve()) {
-      services.forEach(
-          service ->
-              serviceNames.put(service.getId(), service.getSpec().getAnnotations().getName()));
+      services.forEach(service ->
+          serviceNames.put(service.getId(), service.getSpec().getAnnotations().getName()));
       nodes.forEach(node -> nodeNames.put(node.getId(), node.getDescription().getHostname()));
     }
   }

@@ -34,13 +34,12 @@ public abstract class TasksCommand extends Subcommand {
     return daemon
         .services()
         .candidates(all ? List.of() : named)
-        .thenCompose(
-            services ->
-                daemon
-                    .tasks()
-                    .ofServices(all ? List.of() : services.stream().map(Service::getId).toList())
-                    .thenCombine(
-                        daemon.nodes().list(), (tasks, nodes) -> new Swarm(services, tasks, nodes)))
+        .thenCompose(services ->
+            daemon
+                .tasks()
+                .ofServices(all ? List.of() : services.stream().map(Service::getId).toList())
+                .thenCombine(
+                    daemon.nodes().list(), (tasks, nodes) -> new Swarm(services, tasks, nodes)))
         .thenAccept(swarm -> print(context, swarm));
   }
 

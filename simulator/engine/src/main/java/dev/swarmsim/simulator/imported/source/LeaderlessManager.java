@@ -157,10 +157,9 @@ record LeaderlessManager(JsonTree info, long nowNanos) {
     managers().forEach(collector::add);
     List<JsonTree> ofTasks =
         containers.stream()
-            .filter(
-                container ->
-                    container.has("Labels", LABEL + "task.id")
-                        && container.has("Labels", LABEL + "service.id"))
+            .filter(container ->
+                container.has("Labels", LABEL + "task.id")
+                    && container.has("Labels", LABEL + "service.id"))
             .toList();
     String age =
         ofTasks.stream()

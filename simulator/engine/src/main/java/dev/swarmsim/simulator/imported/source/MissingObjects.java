@@ -148,13 +148,12 @@ final class MissingObjects {
       if (!ip.getAddress().isEmpty() && ids.add(ip.getNetworkId())) {
         Network.Builder network = overlay(ip.getNetworkId(), !targets.contains(ip.getNetworkId()));
         subnet(ip.getAddress())
-            .ifPresent(
-                subnet ->
-                    network
-                        .setDriverState(network.getSpec().getDriver())
-                        .getIpamBuilder()
-                        .addConfigsBuilder()
-                        .setSubnet(subnet));
+            .ifPresent(subnet ->
+                network
+                    .setDriverState(network.getSpec().getDriver())
+                    .getIpamBuilder()
+                    .addConfigsBuilder()
+                    .setSubnet(subnet));
       }
     }
     for (String target : targets) {
@@ -173,15 +172,13 @@ final class MissingObjects {
     }
     Optional<Network> free =
         Stream.of("host", "bridge")
-            .filter(
-                name ->
-                    all.getNetworksList().stream()
-                        .map(ObjectKind.NETWORK::name)
-                        .noneMatch(name::equals))
-            .flatMap(
-                name ->
-                    Networks.first(new RandomStreams(0).stream(id)).stream()
-                        .filter(usual -> ObjectKind.NETWORK.name(usual).equals(name)))
+            .filter(name ->
+                all.getNetworksList().stream()
+                    .map(ObjectKind.NETWORK::name)
+                    .noneMatch(name::equals))
+            .flatMap(name ->
+                Networks.first(new RandomStreams(0).stream(id)).stream()
+                    .filter(usual -> ObjectKind.NETWORK.name(usual).equals(name)))
             .findFirst();
     free.ifPresent(network -> all.addNetworks(network.toBuilder().setId(id).setMeta(meta)));
     free.filter(network -> ObjectKind.NETWORK.name(network).equals("host"))

@@ -49,14 +49,13 @@ final class NewerFields {
   void compare(JsonTree given, JsonTree kept) {
     given
         .fields()
-        .forEach(
-            (key, value) -> {
-              if (kept.has(key)) {
-                compare(given.at(key), kept.at(key));
-              } else if (!isEmpty(value) && !key.equals("Networks")) {
-                dropped.add(key);
-              }
-            });
+        .forEach((key, value) -> {
+          if (kept.has(key)) {
+            compare(given.at(key), kept.at(key));
+          } else if (!isEmpty(value) && !key.equals("Networks")) {
+            dropped.add(key);
+          }
+        });
     List<JsonTree> before = given.items();
     List<JsonTree> after = kept.items();
     for (int i = 0; i < Math.min(before.size(), after.size()); i++) {

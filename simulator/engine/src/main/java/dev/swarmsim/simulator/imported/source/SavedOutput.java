@@ -200,10 +200,9 @@ public final class SavedOutput {
         objects.getTasksList().stream().map(Task::getServiceId).collect(Collectors.toSet());
     List<String> without =
         objects.getServicesList().stream()
-            .filter(
-                service ->
-                    service.getSpec().getReplicated().getReplicas() > 0
-                        && !withTasks.contains(service.getId()))
+            .filter(service ->
+                service.getSpec().getReplicated().getReplicas() > 0
+                    && !withTasks.contains(service.getId()))
             .map(ObjectKind.SERVICE::name)
             .sorted()
             .toList();

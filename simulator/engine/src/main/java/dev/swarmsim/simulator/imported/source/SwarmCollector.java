@@ -179,13 +179,12 @@ public final class SwarmCollector {
     if (services.values().stream().map(Service::getSpec).anyMatch(InsertedDefaults::areIn)) {
       note(ImportGap.STATED_DEFAULTS.note());
     }
-    services.replaceAll(
-        (id, service) ->
-            service.toBuilder()
-                .setSpec(
-                    InsertedDefaults.removeFrom(
-                        service.getSpec(), byService.getOrDefault(id, List.of())))
-                .build());
+    services.replaceAll((id, service) ->
+        service.toBuilder()
+            .setSpec(
+                InsertedDefaults.removeFrom(
+                    service.getSpec(), byService.getOrDefault(id, List.of())))
+            .build());
   }
 
   /**
@@ -248,12 +247,11 @@ public final class SwarmCollector {
     var taken = new HashSet<String>();
     services
         .values()
-        .forEach(
-            service ->
-                service
-                    .getEndpoint()
-                    .getVirtualIpsList()
-                    .forEach(ip -> taken.add(ip.getNetworkId() + ip.getAddress())));
+        .forEach(service ->
+            service
+                .getEndpoint()
+                .getVirtualIpsList()
+                .forEach(ip -> taken.add(ip.getNetworkId() + ip.getAddress())));
     for (Task.Builder task : all.getTasksBuilderList()) {
       for (NetworkAttachment.Builder attachment : task.getNetworksBuilderList()) {
         if (task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE

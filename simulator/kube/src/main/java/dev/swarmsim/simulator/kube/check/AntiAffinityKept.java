@@ -67,9 +67,8 @@ final class AntiAffinityKept implements PlaneListener {
 
   private void bound(Tree pod, SyncPlan.Step step) {
     bindings.put(pod.uid(), step.request().tree().text("target.name"));
-    step.observe(
-        result ->
-            bindings.computeIfPresent(pod.uid(), (uid, node) -> result.succeeded() ? node : null));
+    step.observe(result ->
+        bindings.computeIfPresent(pod.uid(), (uid, node) -> result.succeeded() ? node : null));
     Stream<Tree> others =
         pod.has(TERMS)
             ? cache.unsorted(ApiKind.POD).stream()
@@ -78,12 +77,11 @@ final class AntiAffinityKept implements PlaneListener {
         .filter(other -> !other.uid().equals(pod.uid()) && !Pods.isFinished(other))
         .filter(other -> repels(pod, other) || repels(other, pod))
         .findFirst()
-        .ifPresent(
-            other ->
-                context.fail(
-                    "the scheduler breaks a required anti-affinity",
-                    "%s goes to %s, and %s is on %s"
-                        .formatted(pod.key(), node(pod).name(), other.key(), node(other).name())));
+        .ifPresent(other ->
+            context.fail(
+                "the scheduler breaks a required anti-affinity",
+                "%s goes to %s, and %s is on %s"
+                    .formatted(pod.key(), node(pod).name(), other.key(), node(other).name())));
   }
 
   private Tree node(Tree pod) {

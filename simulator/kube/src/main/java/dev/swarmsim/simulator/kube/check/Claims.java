@@ -29,14 +29,13 @@ final class Claims {
     values.apply(change.before()).forEach(value -> owners.remove(value, owner));
     values
         .apply(change.after())
-        .forEach(
-            value -> {
-              String other = owners.putIfAbsent(value, owner);
-              if (other != null && !other.equals(owner)) {
-                context.fail(
-                    "two %s have %s in common".formatted(change.kind().plural(), what),
-                    "%s and %s both have %s".formatted(other, owner, value));
-              }
-            });
+        .forEach(value -> {
+          String other = owners.putIfAbsent(value, owner);
+          if (other != null && !other.equals(owner)) {
+            context.fail(
+                "two %s have %s in common".formatted(change.kind().plural(), what),
+                "%s and %s both have %s".formatted(other, owner, value));
+          }
+        });
   }
 }

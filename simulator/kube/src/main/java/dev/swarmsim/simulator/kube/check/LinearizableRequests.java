@@ -30,21 +30,19 @@ record LinearizableRequests(CheckContext context) implements PlaneListener {
     }
     long revision = context.committed().revision();
     Tree atStart = current(request);
-    return Optional.of(
-        result ->
-            problem(request, revision, atStart, result)
-                .ifPresent(
-                    problem ->
-                        context.fail(
-                            "the API server on %s %s".formatted(node, problem),
-                            "%s of %s %s began at revision %d, and returned %d with revision %d"
-                                .formatted(
-                                    request.verb(),
-                                    request.kind().plural(),
-                                    request.key(),
-                                    revision,
-                                    result.code(),
-                                    result.body().revision()))));
+    return Optional.of(result ->
+        problem(request, revision, atStart, result)
+            .ifPresent(problem ->
+                context.fail(
+                    "the API server on %s %s".formatted(node, problem),
+                    "%s of %s %s began at revision %d, and returned %d with revision %d"
+                        .formatted(
+                            request.verb(),
+                            request.kind().plural(),
+                            request.key(),
+                            revision,
+                            result.code(),
+                            result.body().revision()))));
   }
 
   private Tree current(ApiRequest request) {

@@ -43,10 +43,9 @@ final class OneNodePerDisk implements PlaneListener {
         && !isAttached(before)
         && isAttached(after)) {
       DiskUse.ofAttachment(context.committed().objects(), after)
-          .filter(
-              use ->
-                  use.volumes().stream()
-                      .allMatch(one -> isForOneNode(one) && !edited.contains(one.name())))
+          .filter(use ->
+              use.volumes().stream()
+                  .allMatch(one -> isForOneNode(one) && !edited.contains(one.name())))
           .ifPresent(use -> requireAlone(after, use));
     }
   }
@@ -64,13 +63,12 @@ final class OneNodePerDisk implements PlaneListener {
   private void requireAlone(Tree attachment, DiskUse use) {
     String node = attachment.text("spec.nodeName");
     use.attachments()
-        .forEach(
-            (other, earlier) -> {
-              if (!other.equals(node) && isAttached(earlier)) {
-                context.fail(
-                    "a disk for one node is attached to two",
-                    "%s is attached to %s and %s".formatted(attachment.text(VOLUME), other, node));
-              }
-            });
+        .forEach((other, earlier) -> {
+          if (!other.equals(node) && isAttached(earlier)) {
+            context.fail(
+                "a disk for one node is attached to two",
+                "%s is attached to %s and %s".formatted(attachment.text(VOLUME), other, node));
+          }
+        });
   }
 }

@@ -40,11 +40,10 @@ record ReplicasWithinBounds(CheckContext context) implements PlaneListener {
       SyncPlan plan, ApiKind kind, ApiRequest.Verb... verbs) {
     return plan.steps().stream()
         .map(SyncPlan.Step::request)
-        .filter(
-            request ->
-                request.kind() == kind
-                    && request.subresource().isEmpty()
-                    && List.of(verbs).contains(request.verb()));
+        .filter(request ->
+            request.kind() == kind
+                && request.subresource().isEmpty()
+                && List.of(verbs).contains(request.verb()));
   }
 
   private void pods(Tree set, SyncPlan plan) {
@@ -88,12 +87,11 @@ record ReplicasWithinBounds(CheckContext context) implements PlaneListener {
     boolean scales =
         deployment.flag("spec.paused")
             || before.values().stream()
-                .anyMatch(
-                    set ->
-                        set.number(SIZE) > 0
-                            && !set.annotations()
-                                .value("deployment.kubernetes.io/desired-replicas")
-                                .equals(Long.toString(replicas)));
+                .anyMatch(set ->
+                    set.number(SIZE) > 0
+                        && !set.annotations()
+                            .value("deployment.kubernetes.io/desired-replicas")
+                            .equals(Long.toString(replicas)));
     long unavailable =
         Percentages.of(
             deployment.at("spec.strategy.rollingUpdate.maxUnavailable"), replicas, false);

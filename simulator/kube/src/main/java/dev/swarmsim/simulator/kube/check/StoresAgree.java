@@ -43,11 +43,10 @@ record StoresAgree(CheckContext context) implements PlaneListener {
         .filter(
             key -> key.getValue() <= revision && !key.getValue().equals(given.get(key.getKey())))
         .findFirst()
-        .ifPresent(
-            key ->
-                context.fail(
-                    "etcd on %s has lost a key or its revision".formatted(node),
-                    "at revision %d it lacks %s of revision %d"
-                        .formatted(revision, key.getKey(), key.getValue())));
+        .ifPresent(key ->
+            context.fail(
+                "etcd on %s has lost a key or its revision".formatted(node),
+                "at revision %d it lacks %s of revision %d"
+                    .formatted(revision, key.getKey(), key.getValue())));
   }
 }

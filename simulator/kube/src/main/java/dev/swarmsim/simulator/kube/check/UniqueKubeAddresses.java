@@ -19,22 +19,20 @@ final class UniqueKubeAddresses implements PlaneListener {
     // The stored address of a pod on a lost node may be given out again, so the store cannot tell.
     context
         .network()
-        .onConnect(
-            sandbox ->
-                context
-                    .network()
-                    .pod(sandbox.address())
-                    .filter(other -> other.host().equals(sandbox.host()))
-                    .ifPresent(
-                        other ->
-                            context.fail(
-                                "two pods have an address in common",
-                                "%s and %s on %s both have %s"
-                                    .formatted(
-                                        other.pod().key(),
-                                        sandbox.pod().key(),
-                                        sandbox.host().name(),
-                                        sandbox.address()))));
+        .onConnect(sandbox ->
+            context
+                .network()
+                .pod(sandbox.address())
+                .filter(other -> other.host().equals(sandbox.host()))
+                .ifPresent(other ->
+                    context.fail(
+                        "two pods have an address in common",
+                        "%s and %s on %s both have %s"
+                            .formatted(
+                                other.pod().key(),
+                                sandbox.pod().key(),
+                                sandbox.host().name(),
+                                sandbox.address()))));
   }
 
   @Override

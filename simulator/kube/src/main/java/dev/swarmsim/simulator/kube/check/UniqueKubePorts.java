@@ -35,27 +35,23 @@ final class UniqueKubePorts implements PlaneListener {
 
   private void connected(PodHost.Sandbox sandbox) {
     PodHostPort.of(sandbox.pod())
-        .forEach(
-            port ->
-                sandbox.host().sandboxes().stream()
-                    .map(PodHost.Sandbox::pod)
-                    .filter(
-                        other ->
-                            !other.uid().equals(sandbox.pod().uid())
-                                && isStored(other)
-                                && PodHostPort.of(other).stream()
-                                    .anyMatch(its -> overlap(port, its)))
-                    .findFirst()
-                    .ifPresent(
-                        other ->
-                            context.fail(
-                                "two pods have a host port in common",
-                                "%s and %s on %s both have %s"
-                                    .formatted(
-                                        other.key(),
-                                        sandbox.pod().key(),
-                                        sandbox.host().name(),
-                                        port.socket()))));
+        .forEach(port ->
+            sandbox.host().sandboxes().stream()
+                .map(PodHost.Sandbox::pod)
+                .filter(other ->
+                    !other.uid().equals(sandbox.pod().uid())
+                        && isStored(other)
+                        && PodHostPort.of(other).stream().anyMatch(its -> overlap(port, its)))
+                .findFirst()
+                .ifPresent(other ->
+                    context.fail(
+                        "two pods have a host port in common",
+                        "%s and %s on %s both have %s"
+                            .formatted(
+                                other.key(),
+                                sandbox.pod().key(),
+                                sandbox.host().name(),
+                                port.socket()))));
   }
 
   /** Does not ask {@link PodHostPort#conflictsWith}, on which scheduler and kubelet both rely. */

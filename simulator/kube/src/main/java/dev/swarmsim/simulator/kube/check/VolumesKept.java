@@ -64,20 +64,18 @@ final class VolumesKept implements PlaneListener {
           .filter(claim -> claim.uid().equals(gone.text("spec.claimRef.uid")))
           .filter(claim -> claim.text("status.phase").equals("Bound"))
           .filter(claim -> claim.text("spec.volumeName").equals(gone.name()))
-          .ifPresent(
-              claim ->
-                  context.fail(
-                      "a volume is removed while it is bound",
-                      "%s is bound to %s".formatted(gone.name(), claim.key())));
+          .ifPresent(claim ->
+              context.fail(
+                  "a volume is removed while it is bound",
+                  "%s is bound to %s".formatted(gone.name(), claim.key())));
     } else {
       objects.in(ApiKind.POD, gone.namespace()).stream()
           .filter(pod -> Pods.claims(pod).contains(gone.name()) && runsWith(pod, gone))
           .findFirst()
-          .ifPresent(
-              pod ->
-                  context.fail(
-                      "a claim is removed while a pod uses it",
-                      "%s runs with %s".formatted(pod.key(), gone.name())));
+          .ifPresent(pod ->
+              context.fail(
+                  "a claim is removed while a pod uses it",
+                  "%s runs with %s".formatted(pod.key(), gone.name())));
     }
   }
 

@@ -95,23 +95,22 @@ final class WatchesInOrder implements PlaneListener {
       last = revision;
       Optional<CommittedChange> change = context.committed().change(revision);
       exact &= change.isPresent();
-      change.ifPresent(
-          known -> {
-            long before = ifSelected(known.before());
-            long after = ifSelected(known.after());
-            WatchEvent.Type due =
-                after == 0
-                    ? WatchEvent.Type.DELETED
-                    : before == 0 ? WatchEvent.Type.ADDED : WatchEvent.Type.MODIFIED;
-            if (before + after == 0
-                || event.type() != due
-                || !event.object().uid().equals(known.object().uid())) {
-              fail(
-                  "reports a change that did not happen",
-                  "%s %s at revision %d".formatted(event.type(), event.object().key(), revision));
-            }
-            sum += after - before;
-          });
+      change.ifPresent(known -> {
+        long before = ifSelected(known.before());
+        long after = ifSelected(known.after());
+        WatchEvent.Type due =
+            after == 0
+                ? WatchEvent.Type.DELETED
+                : before == 0 ? WatchEvent.Type.ADDED : WatchEvent.Type.MODIFIED;
+        if (before + after == 0
+            || event.type() != due
+            || !event.object().uid().equals(known.object().uid())) {
+          fail(
+              "reports a change that did not happen",
+              "%s %s at revision %d".formatted(event.type(), event.object().key(), revision));
+        }
+        sum += after - before;
+      });
     }
 
     void audit() {

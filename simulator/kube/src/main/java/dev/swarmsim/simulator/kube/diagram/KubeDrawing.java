@@ -103,12 +103,10 @@ public final class KubeDrawing implements ObjectDrawing {
             EnumSet.of(WorldPart.MACHINES, WorldPart.OBJECTS), () -> NodeOutlook.lost(cluster));
 
     Stream.concat(Stream.of(ApiKind.NODE, ApiKind.SERVICE), KubeWorkloads.KINDS.stream())
-        .forEach(
-            kind ->
-                objects
-                    .all(kind)
-                    .forEach(
-                        object -> changed(new CommittedChange(0, 0, kind, Tree.EMPTY, object))));
+        .forEach(kind ->
+            objects
+                .all(kind)
+                .forEach(object -> changed(new CommittedChange(0, 0, kind, Tree.EMPTY, object))));
     writeProcesses(cluster.infrastructure().names());
   }
 
@@ -282,10 +280,9 @@ public final class KubeDrawing implements ObjectDrawing {
       Optional<Tree> found =
           objects
               .find(kind, namespace, name)
-              .filter(
-                  object ->
-                      KubeWorkloads.isWorkload(kind, object)
-                          && !(kind == ApiKind.POD && Pods.isFinished(object)));
+              .filter(object ->
+                  KubeWorkloads.isWorkload(kind, object)
+                      && !(kind == ApiKind.POD && Pods.isFinished(object)));
       if (found.isPresent()) {
         write(key, kind, found.get());
         return;
@@ -359,11 +356,8 @@ public final class KubeDrawing implements ObjectDrawing {
                 "workloads",
                 endpoints.stream()
                     .limit(MAX_ENDPOINTS)
-                    .flatMap(
-                        one ->
-                            objects
-                                .find(ApiKind.POD, namespace, one.text("targetRef.name"))
-                                .stream())
+                    .flatMap(one ->
+                        objects.find(ApiKind.POD, namespace, one.text("targetRef.name")).stream())
                     .map(PodNames::workload)
                     .distinct()
                     .sorted()
@@ -381,15 +375,14 @@ public final class KubeDrawing implements ObjectDrawing {
             "processes",
             name,
             now.stream()
-                .map(
-                    one ->
-                        new JsonObject()
-                            .put("name", one.name())
-                            .put("state", one.state())
-                            .put("leads", one.leads())
-                            .putIfAny("pod", one.isPod())
-                            .putIfAny("forbids", one.forbids())
-                            .build())
+                .map(one ->
+                    new JsonObject()
+                        .put("name", one.name())
+                        .put("state", one.state())
+                        .put("leads", one.leads())
+                        .putIfAny("pod", one.isPod())
+                        .putIfAny("forbids", one.forbids())
+                        .build())
                 .toList());
       }
     }
@@ -401,11 +394,10 @@ public final class KubeDrawing implements ObjectDrawing {
     boolean server = program.equals(KubeNode.API_SERVER);
     boolean failing =
         node.kubeadm()
-            .filter(
-                own ->
-                    server
-                        ? node.apiServer().isEmpty()
-                        : program.equals(KubeNode.KUBELET) && own.kubeletError().isPresent())
+            .filter(own ->
+                server
+                    ? node.apiServer().isEmpty()
+                    : program.equals(KubeNode.KUBELET) && own.kubeletError().isPresent())
             .isPresent();
     String state =
         process.isEmpty() || failing
@@ -476,11 +468,10 @@ public final class KubeDrawing implements ObjectDrawing {
     for (Tree service : objects.all(ApiKind.SERVICE)) {
       service.trees("spec.ports").stream()
           .filter(port -> port.has("nodePort") && port.text("protocol").equals("TCP"))
-          .forEach(
-              port ->
-                  ports.put(
-                      port.count(ports.containsKey(port.count("port")) ? "nodePort" : "port"),
-                      PodNames.qualified(service.namespace(), service.name())));
+          .forEach(port ->
+              ports.put(
+                  port.count(ports.containsKey(port.count("port")) ? "nodePort" : "port"),
+                  PodNames.qualified(service.namespace(), service.name())));
     }
     return ports;
   }
@@ -494,24 +485,22 @@ public final class KubeDrawing implements ObjectDrawing {
     var histories = new TreeMap<String, List<Object>>();
     objects.all(ApiKind.EVENT).stream()
         .sorted(Comparator.comparingLong(KubeDrawing::dateOf).thenComparingLong(Tree::revision))
-        .forEach(
-            event -> {
-              Tree about = event.tree("involvedObject");
-              String key =
-                  about.text("kind").equals("Pod")
-                      ? "task:" + about.text("uid")
-                      : "service:"
-                          + PodNames.qualified(about.text("namespace"), about.text("name"));
-              if (subject.isEmpty() || subject.equals(key)) {
-                histories
-                    .computeIfAbsent(key, unused -> new ArrayList<>())
-                    .add(
-                        List.of(
-                            Math.max(0, rows.micros(dateOf(event) - ProcessTimers.EPOCH_NANOS)),
-                            event.text("reason"),
-                            event.text("message")));
-              }
-            });
+        .forEach(event -> {
+          Tree about = event.tree("involvedObject");
+          String key =
+              about.text("kind").equals("Pod")
+                  ? "task:" + about.text("uid")
+                  : "service:" + PodNames.qualified(about.text("namespace"), about.text("name"));
+          if (subject.isEmpty() || subject.equals(key)) {
+            histories
+                .computeIfAbsent(key, unused -> new ArrayList<>())
+                .add(
+                    List.of(
+                        Math.max(0, rows.micros(dateOf(event) - ProcessTimers.EPOCH_NANOS)),
+                        event.text("reason"),
+                        event.text("message")));
+          }
+        });
     histories.forEach((key, history) -> rows.set("history", key, history));
   }
 

@@ -37,13 +37,12 @@ final class KubeEntryNames {
     int slash = put.key().indexOf('/');
     String key = put.key().substring(slash + 1);
     return ApiKind.withPlural(put.key().substring(0, slash))
-        .map(
-            kind ->
-                of(
-                    kind,
-                    key.substring(key.indexOf('/') + 1),
-                    objects.find(kind, key).orElse(Tree.EMPTY),
-                    Objects.requireNonNullElse(put.value(), Tree.EMPTY)))
+        .map(kind ->
+            of(
+                kind,
+                key.substring(key.indexOf('/') + 1),
+                objects.find(kind, key).orElse(Tree.EMPTY),
+                Objects.requireNonNullElse(put.value(), Tree.EMPTY)))
         .orElseGet(() -> new EntryName("allocate an address", false));
   }
 

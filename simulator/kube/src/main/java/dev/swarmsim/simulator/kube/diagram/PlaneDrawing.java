@@ -58,14 +58,12 @@ public record PlaneDrawing(DiagramCanvas canvas, KubeDrawing objects, KubeSoftwa
             .strip();
     long calledNanos = cluster.nowNanos();
     // A message about an invalid object may quote a secret value.
-    return Optional.of(
-        result ->
-            canvas.answered(
-                node,
-                words,
-                calledNanos,
-                Optional.of(
-                        result.isServerError() ? result.message() : result.body().text("reason"))
-                    .filter(error -> !result.succeeded())));
+    return Optional.of(result ->
+        canvas.answered(
+            node,
+            words,
+            calledNanos,
+            Optional.of(result.isServerError() ? result.message() : result.body().text("reason"))
+                .filter(error -> !result.succeeded())));
   }
 }

@@ -103,9 +103,8 @@ final class EtcdBootstrap {
   /** Returns the member that responds to a new one's question for the members. */
   private Optional<EtcdMember> peerOf(EtcdPod pod, EtcdFlags flags) {
     return world.urls().cluster(flags.text(EtcdFlags.CLUSTER)).values().stream()
-        .flatMap(
-            url ->
-                world.urls().peerMachine(url).flatMap(world::find).flatMap(EtcdPod::live).stream())
+        .flatMap(url ->
+            world.urls().peerMachine(url).flatMap(world::find).flatMap(EtcdPod::live).stream())
         .filter(peer -> world.links().reaches(pod.machine(), peer.machine()))
         .filter(peer -> world.links().reaches(peer.machine(), pod.machine()))
         .filter(peer -> peer.appliedIndex() > 0)
@@ -116,11 +115,10 @@ final class EtcdBootstrap {
     String ownUrl = ownUrl(flags);
     EtcdMember peer =
         peerOf(pod, flags)
-            .orElseThrow(
-                () ->
-                    new EtcdException(
-                        "cannot fetch cluster info from peer urls: could not retrieve cluster"
-                            + " information from the given URLs"));
+            .orElseThrow(() ->
+                new EtcdException(
+                    "cannot fetch cluster info from peer urls: could not retrieve cluster"
+                        + " information from the given URLs"));
     Collection<String> given = world.urls().cluster(flags.text(EtcdFlags.CLUSTER)).values();
     List<EtcdPeer> members = peer.table().members();
     if (members.size() != given.size()) {
@@ -161,11 +159,9 @@ final class EtcdBootstrap {
     world
         .urls()
         .cluster(flags.text(EtcdFlags.CLUSTER))
-        .forEach(
-            (name, url) ->
-                peers.add(
-                    new EtcdPeer(
-                        world.nextNumber(), EtcdUrls.id(url + token), url, name, "", false)));
+        .forEach((name, url) ->
+            peers.add(
+                new EtcdPeer(world.nextNumber(), EtcdUrls.id(url + token), url, name, "", false)));
     long id = EtcdUrls.id(ownUrl + token);
     var beginning = new Beginning(copy, bump, clusterId(peers));
     Forming known = forming.get(beginning);

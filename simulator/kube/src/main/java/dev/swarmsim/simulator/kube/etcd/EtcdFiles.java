@@ -50,12 +50,11 @@ public final class EtcdFiles implements DataDirectories {
     this.world = world;
     this.pod = pod;
     this.files = files;
-    files.watch(
-        change -> {
-          if (change.path().endsWith(DATABASE) || change.path().endsWith(LOG)) {
-            pod.filesChanged();
-          }
-        });
+    files.watch(change -> {
+      if (change.path().endsWith(DATABASE) || change.path().endsWith(LOG)) {
+        pod.filesChanged();
+      }
+    });
   }
 
   private static String absolute(String path) {
@@ -130,15 +129,12 @@ public final class EtcdFiles implements DataDirectories {
    */
   public Optional<Database> database(String path) {
     return text(absolute(path))
-        .map(
-            content ->
-                directory(content)
-                    .map(data -> new Database(pod.copy(data), false))
-                    .or(
-                        () ->
-                            copy(content)
-                                .map(one -> new Database(one.database(), one.origin().isEmpty())))
-                    .orElseThrow(() -> new EtcdException("invalid database")));
+        .map(content ->
+            directory(content)
+                .map(data -> new Database(pod.copy(data), false))
+                .or(() ->
+                    copy(content).map(one -> new Database(one.database(), one.origin().isEmpty())))
+                .orElseThrow(() -> new EtcdException("invalid database")));
   }
 
   // ---- Directories
@@ -258,12 +254,11 @@ public final class EtcdFiles implements DataDirectories {
     String copy = reference(root).orElseThrow();
     files
         .snapshot("/")
-        .forEach(
-            (path, content) -> {
-              if (content.equals(own)) {
-                write(path, copy);
-              }
-            });
+        .forEach((path, content) -> {
+          if (content.equals(own)) {
+            write(path, copy);
+          }
+        });
     write(root + LOG, own);
     write(root + DATABASE, own);
   }

@@ -249,9 +249,8 @@ public final class EtcdGroups {
 
   private boolean isReachedByLeader(EtcdMember member) {
     return leaderOf(member.group())
-        .flatMap(
-            leader ->
-                leader.table().member(member.id()).filter(peer -> links.isConnected(leader, peer)))
+        .flatMap(leader ->
+            leader.table().member(member.id()).filter(peer -> links.isConnected(leader, peer)))
         .isPresent();
   }
 

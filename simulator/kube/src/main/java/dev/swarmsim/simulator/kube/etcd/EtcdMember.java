@@ -364,12 +364,11 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
     long compactTo = purpose == StoreTransaction.Purpose.COMPACT ? store.revision() : 0;
     process
         .gate()
-        .execute(
-            () -> {
-              if (!failed) {
-                commit(0, new StoreTransaction("", List.of(), compactTo, purpose));
-              }
-            });
+        .execute(() -> {
+          if (!failed) {
+            commit(0, new StoreTransaction("", List.of(), compactTo, purpose));
+          }
+        });
   }
 
   private KubeMessage contents(long watched) {

@@ -191,17 +191,16 @@ public final class EtcdPod {
     var found = new ArrayList<Original>();
     directories
         .originals()
-        .forEach(
-            (path, data) ->
-                found.add(
-                    new Original(
-                        path,
-                        data.group(),
-                        data.self(),
-                        data.revision(),
-                        data.isRemoved(),
-                        data.revision() < furthest(data.self().number()),
-                        userOf(data).isPresent())));
+        .forEach((path, data) ->
+            found.add(
+                new Original(
+                    path,
+                    data.group(),
+                    data.self(),
+                    data.revision(),
+                    data.isRemoved(),
+                    data.revision() < furthest(data.self().number()),
+                    userOf(data).isPresent())));
     return found;
   }
 
@@ -270,9 +269,8 @@ public final class EtcdPod {
   public boolean isVoterOf(EtcdGroup group) {
     List<EtcdPeer> voters = group.table().voters();
     return data()
-        .flatMap(
-            own ->
-                voters.stream().filter(voter -> voter.number() == own.self().number()).findFirst())
+        .flatMap(own ->
+            voters.stream().filter(voter -> voter.number() == own.self().number()).findFirst())
         .filter(self -> voters.size() == 1 || self.peerUrl().equals(world.urls().peerUrl(machine)))
         .isPresent();
   }

@@ -58,10 +58,8 @@ final class PeerChannel {
   /** A real member that joins has the present URLs from its start, and none from an old log. */
   private boolean hasBeenCorrected(MemberId peer) {
     return member.group().table().members().stream()
-        .anyMatch(
-            one ->
-                one.number() == peer.value()
-                    && world.urls().peerMachine(one.peerUrl()).isPresent());
+        .anyMatch(one ->
+            one.number() == peer.value() && world.urls().peerMachine(one.peerUrl()).isPresent());
   }
 
   void send(String address, long to, KubeMessage.Peer body) {
@@ -80,9 +78,8 @@ final class PeerChannel {
         world
             .urls()
             .peerMachine(peer.peerUrl())
-            .ifPresent(
-                machine ->
-                    send(machine + ":" + MessagePort.ETCD, peer.id(), new KubeMessage.Dial()));
+            .ifPresent(machine ->
+                send(machine + ":" + MessagePort.ETCD, peer.id(), new KubeMessage.Dial()));
       }
     }
   }

@@ -28,28 +28,24 @@ record AccountReasons(ObjectCache objects) {
   /** Returns a line for each rule that a service account has. */
   List<String> permissions(Tree account) {
     return grants(account).stream()
-        .flatMap(
-            grant ->
-                grant.role().trees("rules").stream()
-                    .map(
-                        rule ->
-                            "may %s %s%s %s, by %s and %s"
-                                .formatted(
-                                    String.join(", ", rule.texts("verbs")),
-                                    String.join(
-                                        ", ",
-                                        rule.texts(
-                                            rule.has("resources")
-                                                ? "resources"
-                                                : "nonResourceURLs")),
-                                    rule.has("resourceNames")
-                                        ? " named " + String.join(", ", rule.texts("resourceNames"))
-                                        : "",
-                                    grant.binding().namespace().isEmpty()
-                                        ? "everywhere"
-                                        : "in " + grant.binding().namespace(),
-                                    named(grant.binding()),
-                                    named(grant.role()))))
+        .flatMap(grant ->
+            grant.role().trees("rules").stream()
+                .map(rule ->
+                    "may %s %s%s %s, by %s and %s"
+                        .formatted(
+                            String.join(", ", rule.texts("verbs")),
+                            String.join(
+                                ", ",
+                                rule.texts(
+                                    rule.has("resources") ? "resources" : "nonResourceURLs")),
+                            rule.has("resourceNames")
+                                ? " named " + String.join(", ", rule.texts("resourceNames"))
+                                : "",
+                            grant.binding().namespace().isEmpty()
+                                ? "everywhere"
+                                : "in " + grant.binding().namespace(),
+                            named(grant.binding()),
+                            named(grant.role()))))
         .toList();
   }
 
@@ -63,14 +59,13 @@ record AccountReasons(ObjectCache objects) {
                 "bind a role to it, with its namespace and name as the subject"))
         : grants.stream()
             .filter(grant -> grant.role().isEmpty())
-            .map(
-                grant ->
-                    new Conclusion(
-                        named(grant.binding()) + " grants nothing, because its role does not exist",
-                        "roleRef: "
-                            + grant.binding().text("roleRef.kind")
-                            + " "
-                            + grant.binding().text("roleRef.name"),
-                        "create that role, or replace the binding; its roleRef cannot be changed"));
+            .map(grant ->
+                new Conclusion(
+                    named(grant.binding()) + " grants nothing, because its role does not exist",
+                    "roleRef: "
+                        + grant.binding().text("roleRef.kind")
+                        + " "
+                        + grant.binding().text("roleRef.name"),
+                    "create that role, or replace the binding; its roleRef cannot be changed"));
   }
 }

@@ -23,19 +23,18 @@ record AttachReasons(ObjectCache objects) {
     String node = Pods.node(pod);
     return DiskUse.awaitedBy(objects, pod).stream()
         .max(Comparator.comparing(disk -> disk.holderAgainst(node).isPresent()))
-        .map(
-            disk -> {
-              String waits = "waits for its disk " + disk.volumeOf(pod);
-              if (!disk.attachError(node).isEmpty()) {
-                return new Conclusion(
-                    waits + ", which cannot be attached",
-                    disk.attachError(node),
-                    "give the pod another volume");
-              }
-              return disk.holderAgainst(node)
-                  .map(holder -> held(waits + ", which " + holder + " holds", disk, holder))
-                  .orElseGet(() -> moving(waits + ", which is being attached to " + node, disk));
-            });
+        .map(disk -> {
+          String waits = "waits for its disk " + disk.volumeOf(pod);
+          if (!disk.attachError(node).isEmpty()) {
+            return new Conclusion(
+                waits + ", which cannot be attached",
+                disk.attachError(node),
+                "give the pod another volume");
+          }
+          return disk.holderAgainst(node)
+              .map(holder -> held(waits + ", which " + holder + " holds", disk, holder))
+              .orElseGet(() -> moving(waits + ", which is being attached to " + node, disk));
+        });
   }
 
   private Conclusion held(String effect, DiskUse disk, String holder) {

@@ -20,26 +20,24 @@ record DiskReasons(KubeSoftware cluster) {
 
   private List<String> slowMembers() {
     return cluster.liveMembers().stream()
-        .filter(
-            name ->
-                disk(name).faults().stalled()
-                    || disk(name).faults().isSlow()
-                    || disk(name).lastSyncNanos() > SLOW_NANOS)
+        .filter(name ->
+            disk(name).faults().stalled()
+                || disk(name).faults().isSlow()
+                || disk(name).lastSyncNanos() > SLOW_NANOS)
         .toList();
   }
 
   /** Returns a line for each member with a slow disk. */
   Stream<String> describe() {
     return slowMembers().stream()
-        .map(
-            name ->
-                "etcd on %s: %s"
-                    .formatted(
-                        name,
-                        disk(name).faults().stalled()
-                            ? "its disk is stalled"
-                            : "its disk is slow, and its last sync took "
-                                + Quantities.duration(disk(name).lastSyncNanos())));
+        .map(name ->
+            "etcd on %s: %s"
+                .formatted(
+                    name,
+                    disk(name).faults().stalled()
+                        ? "its disk is stalled"
+                        : "its disk is slow, and its last sync took "
+                            + Quantities.duration(disk(name).lastSyncNanos())));
   }
 
   /**
@@ -70,15 +68,14 @@ record DiskReasons(KubeSoftware cluster) {
     return slow.isEmpty()
         ? Optional.empty()
         : ofAllWrites()
-            .or(
-                () ->
-                    Optional.of(
-                        new Conclusion(
-                            "requests to "
-                                + Quantities.names(slow)
-                                + " wait for a slow disk; the other members of etcd commit without"
-                                + " it",
-                            "each API server uses only the member of etcd on its machine",
-                            "give that member a faster disk, before another one fails")));
+            .or(() ->
+                Optional.of(
+                    new Conclusion(
+                        "requests to "
+                            + Quantities.names(slow)
+                            + " wait for a slow disk; the other members of etcd commit without"
+                            + " it",
+                        "each API server uses only the member of etcd on its machine",
+                        "give that member a faster disk, before another one fails")));
   }
 }

@@ -68,13 +68,10 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
     // Dates have whole seconds, and the cluster has formed before the origin.
     found
         .events()
-        .forEach(
-            event ->
-                text.event(
-                    new HistoryEvent(
-                        Math.max(text.originNanos(), event.timeNanos()),
-                        event.what(),
-                        event.why())));
+        .forEach(event ->
+            text.event(
+                new HistoryEvent(
+                    Math.max(text.originNanos(), event.timeNanos()), event.what(), event.why())));
     found.state().forEach(text::now);
     found.conclusions().forEach(text::conclude);
   }
@@ -131,13 +128,12 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
     }
     var causes = new ArrayList<UnitCause>();
     owners.forEach(owner -> ofController(owner, diagnosis).ifPresent(causes::add));
-    causes.removeIf(
-        cause ->
-            switch (cause.kind()) {
-              case RECREATING -> false;
-              case ROLLOUT_PAUSED, ROLLING_OUT -> goal != Goal.UPDATED;
-              default -> goal != Goal.UPDATED && !uncreated;
-            });
+    causes.removeIf(cause ->
+        switch (cause.kind()) {
+          case RECREATING -> false;
+          case ROLLOUT_PAUSED, ROLLING_OUT -> goal != Goal.UPDATED;
+          default -> goal != Goal.UPDATED && !uncreated;
+        });
     reasons.addAll(UnitCause.reasons(causes, workload, ""));
     return reasons;
   }
@@ -162,63 +158,59 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
     var subjects = new KubeSubjects(cluster);
     return subjects
         .find(subject, text::title)
-        .map(
-            object ->
-                switch (object.text("kind")) {
-                  case "Pod" ->
-                      explained(
-                          object,
-                          Stream.concat(
-                                  Stream.of(status(object)),
-                                  new ProgramAssumptions(cluster).unreported(object))
-                              .toList(),
-                          Stream.concat(
-                              causes(object, diagnosis),
-                              diagnosis.ofReplacements(List.of(object))));
-                  case "Service" ->
-                      explained(
-                          object,
-                          statuses(new TrafficReasons(cluster.objects()).backends(object)),
-                          new TrafficReasons(cluster.objects()).ofService(object));
-                  case "PodDisruptionBudget" ->
-                      explained(
-                          object,
-                          statuses(new DrainReasons(cluster.objects()).pods(object)),
-                          new DrainReasons(cluster.objects()).ofBudget(object));
-                  case "ServiceAccount" ->
-                      explained(
-                          object,
-                          new AccountReasons(cluster.objects()).permissions(object),
-                          new AccountReasons(cluster.objects()).ofAccount(object));
-                  case "HorizontalPodAutoscaler" ->
-                      explained(
-                          object,
-                          List.of(AutoscalerReasons.status(object)),
-                          AutoscalerReasons.ofAutoscaler(object));
-                  case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration" ->
-                      explained(
-                          object,
-                          List.of(
-                              "swarmsim calls no webhook: one that can be reached allows every"
-                                  + " request unchanged"),
-                          new WebhookReasons(cluster.objects()).ofWebhooks(object));
-                  case "Node" -> node(object, diagnosis);
-                  default -> workload(object, diagnosis);
-                })
+        .map(object ->
+            switch (object.text("kind")) {
+              case "Pod" ->
+                  explained(
+                      object,
+                      Stream.concat(
+                              Stream.of(status(object)),
+                              new ProgramAssumptions(cluster).unreported(object))
+                          .toList(),
+                      Stream.concat(
+                          causes(object, diagnosis), diagnosis.ofReplacements(List.of(object))));
+              case "Service" ->
+                  explained(
+                      object,
+                      statuses(new TrafficReasons(cluster.objects()).backends(object)),
+                      new TrafficReasons(cluster.objects()).ofService(object));
+              case "PodDisruptionBudget" ->
+                  explained(
+                      object,
+                      statuses(new DrainReasons(cluster.objects()).pods(object)),
+                      new DrainReasons(cluster.objects()).ofBudget(object));
+              case "ServiceAccount" ->
+                  explained(
+                      object,
+                      new AccountReasons(cluster.objects()).permissions(object),
+                      new AccountReasons(cluster.objects()).ofAccount(object));
+              case "HorizontalPodAutoscaler" ->
+                  explained(
+                      object,
+                      List.of(AutoscalerReasons.status(object)),
+                      AutoscalerReasons.ofAutoscaler(object));
+              case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration" ->
+                  explained(
+                      object,
+                      List.of(
+                          "swarmsim calls no webhook: one that can be reached allows every"
+                              + " request unchanged"),
+                      new WebhookReasons(cluster.objects()).ofWebhooks(object));
+              case "Node" -> node(object, diagnosis);
+              default -> workload(object, diagnosis);
+            })
         .or(() -> Optional.of(subject).filter(PLANE::contains).map(word -> plane()))
-        .orElseThrow(
-            () ->
-                new NoSuchSubjectException(
-                    "\"%s\" does not exist now%s a workload, a pod, a node, kubectl or elections"
-                        .formatted(
-                            subject,
-                            subjects
-                                .nearest(
-                                    subject,
-                                    Stream.concat(PLANE.stream(), Stream.of(Explainer.QUORUM))
-                                        .toList())
-                                .map(word -> "; did you mean \"" + word + "\"? Name")
-                                .orElse("; name"))));
+        .orElseThrow(() ->
+            new NoSuchSubjectException(
+                "\"%s\" does not exist now%s a workload, a pod, a node, kubectl or elections"
+                    .formatted(
+                        subject,
+                        subjects
+                            .nearest(
+                                subject,
+                                Stream.concat(PLANE.stream(), Stream.of(Explainer.QUORUM)).toList())
+                            .map(word -> "; did you mean \"" + word + "\"? Name")
+                            .orElse("; name"))));
   }
 
   private Stream<Conclusion> causes(Tree pod, PodDiagnosis diagnosis) {
@@ -359,14 +351,13 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
     return new PodSecurity(cluster.objects())
         .rejection(workload.namespace(), workload.tree("spec.template"))
         .filter(any -> !workload.has("status.completionTime"))
-        .map(
-            cause ->
-                new UnitCause(
-                    Kind.NOT_ADMITTED,
-                    "new pods cannot be created; those that run are not affected",
-                    "the template " + cause,
-                    "correct the template, or lower the label %s of the namespace %s"
-                        .formatted(PodSecurity.ENFORCE, workload.namespace())));
+        .map(cause ->
+            new UnitCause(
+                Kind.NOT_ADMITTED,
+                "new pods cannot be created; those that run are not affected",
+                "the template " + cause,
+                "correct the template, or lower the label %s of the namespace %s"
+                    .formatted(PodSecurity.ENFORCE, workload.namespace())));
   }
 
   private Optional<UnitCause> rollout(Tree workload, PodDiagnosis diagnosis) {
@@ -442,19 +433,17 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
   private Explanation explained(Tree object, List<String> state, Stream<Conclusion> conclusions) {
     List<HistoryEvent> events =
         cluster.objects().all(ApiKind.EVENT).stream()
-            .filter(
-                event ->
-                    event.text("involvedObject.kind").equals(object.text("kind"))
-                        && event.text("involvedObject.name").equals(object.name())
-                        && event.text("involvedObject.namespace").equals(object.namespace()))
+            .filter(event ->
+                event.text("involvedObject.kind").equals(object.text("kind"))
+                    && event.text("involvedObject.name").equals(object.name())
+                    && event.text("involvedObject.namespace").equals(object.namespace()))
             .sorted(Comparator.comparingLong(Tree::revision))
-            .map(
-                event ->
-                    new HistoryEvent(
-                        PlaneOutlook.virtualNanos(
-                            event.text("eventTime", event.text("firstTimestamp"))),
-                        event.text("reason"),
-                        event.text("message")))
+            .map(event ->
+                new HistoryEvent(
+                    PlaneOutlook.virtualNanos(
+                        event.text("eventTime", event.text("firstTimestamp"))),
+                    event.text("reason"),
+                    event.text("message")))
             .sorted(Comparator.comparingLong(event -> event.timeNanos() / Times.SECOND))
             .toList();
     return new Explanation(

@@ -157,11 +157,10 @@ record KubeSubjects(KubeSoftware cluster) {
           subject, Stream.concat(words.stream(), all.stream().map(Tree::name)).toList());
     }
     return Suggestions.nearest(subject, all.stream().map(KubeSubjects::qualified).toList())
-        .or(
-            () ->
-                nearest(subject.substring(subject.lastIndexOf('/') + 1), List.of())
-                    .flatMap(name -> candidates(name).stream().findFirst())
-                    .map(this::uniqueName));
+        .or(() ->
+            nearest(subject.substring(subject.lastIndexOf('/') + 1), List.of())
+                .flatMap(name -> candidates(name).stream().findFirst())
+                .map(this::uniqueName));
   }
 
   /** Returns the pods of a workload, oldest first. */

@@ -60,11 +60,10 @@ record MemberReasons(KubeSoftware cluster) {
     }
     cluster.etcdMachines().stream()
         .filter(cluster.etcd()::isStray)
-        .forEach(
-            name ->
-                lines.add(
-                    "etcd on %s belongs to a separate cluster, which no API server uses"
-                        .formatted(name)));
+        .forEach(name ->
+            lines.add(
+                "etcd on %s belongs to a separate cluster, which no API server uses"
+                    .formatted(name)));
     cluster.events().abandoned().ifPresent(writes -> lines.add(writes.describe()));
     return lines.stream();
   }
@@ -85,11 +84,10 @@ record MemberReasons(KubeSoftware cluster) {
     }
     List<String> outdated =
         cluster.controlPlanes().stream()
-            .flatMap(
-                name ->
-                    Stream.of(MessagePort.CONTROLLER_MANAGER, MessagePort.SCHEDULER)
-                        .map(port -> name + ":" + port)
-                        .filter(cluster.node(name).etcdPod().certificates()::isOutdatedIn))
+            .flatMap(name ->
+                Stream.of(MessagePort.CONTROLLER_MANAGER, MessagePort.SCHEDULER)
+                    .map(port -> name + ":" + port)
+                    .filter(cluster.node(name).etcdPod().certificates()::isOutdatedIn))
             .map(MessagePort::programAt)
             .toList();
     return outdated.isEmpty()

@@ -75,14 +75,13 @@ final class MemoryReasons {
                 state,
                 Pods.node(pod),
                 shared
-                    .map(
-                        kill ->
-                            ": %d containers needed %s of %s, and this one %s"
-                                .formatted(
-                                    kill.containers(),
-                                    size(kill.neededBytes()),
-                                    size(kill.totalBytes()),
-                                    size(kill.victimBytes())))
+                    .map(kill ->
+                        ": %d containers needed %s of %s, and this one %s"
+                            .formatted(
+                                kill.containers(),
+                                size(kill.neededBytes()),
+                                size(kill.totalBytes()),
+                                size(kill.victimBytes())))
                     .orElse("")),
         "resources.requests.memory; the kernel takes the container that is furthest above its"
             + " request",
@@ -97,12 +96,11 @@ final class MemoryReasons {
   static Optional<Conclusion> ofNode(Tree node) {
     return Optional.of(node)
         .filter(one -> Conditions.holds(one, "MemoryPressure"))
-        .map(
-            one ->
-                new Conclusion(
-                    "%s has been short of memory, and gets no new pods until that is five minutes ago"
-                        .formatted(one.name()),
-                    SETTING + ", --eviction-pressure-transition-period 5m",
-                    "wait; give its pods requests and limits that match what they use"));
+        .map(one ->
+            new Conclusion(
+                "%s has been short of memory, and gets no new pods until that is five minutes ago"
+                    .formatted(one.name()),
+                SETTING + ", --eviction-pressure-transition-period 5m",
+                "wait; give its pods requests and limits that match what they use"));
   }
 }

@@ -144,17 +144,15 @@ public record NodeOutlook(String name, Phase phase, String silence, OptionalLong
     return cluster.objects().find(ApiKind.NODE, "", Pods.node(pod)).stream()
         .flatMap(node -> Nodes.taints(node).stream())
         .filter(taint -> evicts(taint) && taint.has("timeAdded") && !pod.isDeleting())
-        .flatMapToLong(
-            taint ->
-                Nodes.toleration(pod.tree("spec"), taint)
-                    .filter(one -> one.has("tolerationSeconds"))
-                    .stream()
-                    .mapToLong(
-                        one ->
-                            Math.max(
-                                    PlaneOutlook.virtualNanos(taint.text("timeAdded")),
-                                    new PlaneOutlook(cluster).controllersSinceNanos())
-                                + Times.seconds(one.number("tolerationSeconds"))))
+        .flatMapToLong(taint ->
+            Nodes.toleration(pod.tree("spec"), taint)
+                .filter(one -> one.has("tolerationSeconds"))
+                .stream()
+                .mapToLong(one ->
+                    Math.max(
+                            PlaneOutlook.virtualNanos(taint.text("timeAdded")),
+                            new PlaneOutlook(cluster).controllersSinceNanos())
+                        + Times.seconds(one.number("tolerationSeconds"))))
         .min();
   }
 }

@@ -47,14 +47,12 @@ public record PlaneOutlook(KubeSoftware cluster) {
   public List<String> workingServers() {
     Optional<String> leader = cluster.facts().leader().filter(one -> commits());
     return cluster.liveMembers().stream()
-        .filter(
-            name ->
-                cluster.node(name).isLive(KubeNode.API_SERVER)
-                    && new MemberReasons(cluster).ofServer(name).isEmpty()
-                    && !isStarting(name))
-        .filter(
-            name ->
-                leader.filter(one -> one.equals(name) || cluster.connected(one, name)).isPresent())
+        .filter(name ->
+            cluster.node(name).isLive(KubeNode.API_SERVER)
+                && new MemberReasons(cluster).ofServer(name).isEmpty()
+                && !isStarting(name))
+        .filter(name ->
+            leader.filter(one -> one.equals(name) || cluster.connected(one, name)).isPresent())
         .toList();
   }
 
@@ -94,13 +92,12 @@ public record PlaneOutlook(KubeSoftware cluster) {
   List<String> describe() {
     List<String> working = workingServers();
     return cluster.controlPlanes().stream()
-        .map(
-            name ->
-                name
-                    + ": "
-                    + (working.contains(name) && isOpen(name) && !forbids(name)
-                        ? "responds"
-                        : failure(name)))
+        .map(name ->
+            name
+                + ": "
+                + (working.contains(name) && isOpen(name) && !forbids(name)
+                    ? "responds"
+                    : failure(name)))
         .toList();
   }
 
@@ -166,35 +163,31 @@ public record PlaneOutlook(KubeSoftware cluster) {
       return new SpaceReasons(cluster)
           .alarm()
           .or(new DiskReasons(cluster)::ofAllWrites)
-          .or(
-              () ->
-                  blockage()
-                      .map(
-                          clause ->
-                              new Conclusion(
-                                  clause,
-                                  "etcd gives a write 7 s to reach the disks of a quorum",
-                                  "repair that; waiting does not help")))
-          .or(
-              () ->
-                  Optional.of(
+          .or(() ->
+              blockage()
+                  .map(clause ->
                       new Conclusion(
-                          "etcd elects a leader, and requests wait",
-                          "--election-timeout "
-                              + cluster.etcd().config().tickNanos()
-                                  * cluster.etcd().config().electionTicks()
-                                  / Times.MILLISECOND,
-                          "wait a few seconds")));
+                          clause,
+                          "etcd gives a write 7 s to reach the disks of a quorum",
+                          "repair that; waiting does not help")))
+          .or(() ->
+              Optional.of(
+                  new Conclusion(
+                      "etcd elects a leader, and requests wait",
+                      "--election-timeout "
+                          + cluster.etcd().config().tickNanos()
+                              * cluster.etcd().config().electionTicks()
+                              / Times.MILLISECOND,
+                      "wait a few seconds")));
     }
     return new MemberReasons(cluster)
         .ofCertificates()
-        .or(
-            () ->
-                Optional.of(
-                    new Conclusion(
-                        "no API server can use etcd",
-                        "each API server uses only the member of etcd on its machine",
-                        "start the API server of a control plane that has the quorum")))
+        .or(() ->
+            Optional.of(
+                new Conclusion(
+                    "no API server can use etcd",
+                    "each API server uses only the member of etcd on its machine",
+                    "start the API server of a control plane that has the quorum")))
         .filter(conclusion -> workingServers().isEmpty());
   }
 
@@ -206,10 +199,8 @@ public record PlaneOutlook(KubeSoftware cluster) {
   Optional<UnitCause> cause(String program, Kind delayed) {
     Kind down = program.equals(KubeNode.SCHEDULER) ? Kind.NO_SCHEDULER : Kind.NO_CONTROLLER;
     return obstacle(program)
-        .map(
-            found ->
-                new UnitCause(
-                    outage().isPresent() || hasCandidate(program) ? delayed : down, found));
+        .map(found ->
+            new UnitCause(outage().isPresent() || hasCandidate(program) ? delayed : down, found));
   }
 
   private boolean hasCandidate(String program) {
@@ -224,19 +215,18 @@ public record PlaneOutlook(KubeSoftware cluster) {
     boolean candidate = hasCandidate(program);
     return outage()
         .or(() -> new DiskReasons(cluster).ofAllWrites().filter(slow -> candidate))
-        .or(
-            () ->
-                Optional.of(
-                    new Conclusion(
-                        "no %s leads, so %s"
-                            .formatted(
-                                program,
-                                program.equals(KubeNode.SCHEDULER)
-                                    ? "no pod gets a node"
-                                    : "no pod is created or evicted"),
-                        "--leader-elect-lease-duration 15s",
-                        candidate
-                            ? "wait: another one takes the lease when it has expired"
-                            : "start a " + program + " beside an API server that responds")));
+        .or(() ->
+            Optional.of(
+                new Conclusion(
+                    "no %s leads, so %s"
+                        .formatted(
+                            program,
+                            program.equals(KubeNode.SCHEDULER)
+                                ? "no pod gets a node"
+                                : "no pod is created or evicted"),
+                    "--leader-elect-lease-duration 15s",
+                    candidate
+                        ? "wait: another one takes the lease when it has expired"
+                        : "start a " + program + " beside an API server that responds")));
   }
 }

@@ -149,15 +149,14 @@ record PodDiagnosis(
 
   private Optional<UnitCause> halfBound(Tree pod) {
     return VolumeMatching.halfBoundClaim(pod, cluster.objects())
-        .map(
-            claim ->
-                new UnitCause(
-                    Kind.UNPLACED,
-                    "Pending, because the volume of its claim %s was deleted while it was being bound"
-                        .formatted(claim.name()),
-                    "a volume that is being deleted is not bound, and keeps its place until the"
-                        + " claim is gone",
-                    "delete the claim, and then the pod"));
+        .map(claim ->
+            new UnitCause(
+                Kind.UNPLACED,
+                "Pending, because the volume of its claim %s was deleted while it was being bound"
+                    .formatted(claim.name()),
+                "a volume that is being deleted is not bound, and keeps its place until the"
+                    + " claim is gone",
+                "delete the claim, and then the pod"));
   }
 
   private static Optional<UnitCause> unscheduled(Tree pod) {
@@ -225,14 +224,13 @@ record PodDiagnosis(
         futile ? BRING_BACK : "give the pods a shorter toleration, or delete them or the node now";
     return plane()
         .cause(KubeNode.CONTROLLER_MANAGER, Kind.EVICTION_PENDING)
-        .orElseGet(
-            () ->
-                new UnitCause(
-                    Kind.EVICTION_PENDING,
-                    "not replaced yet: %s is NotReady, and may return; %s at about %s"
-                        .formatted(node.name(), fate, clock(nanos)),
-                    "tolerationSeconds for the node's taint, 300 by default",
-                    remedy));
+        .orElseGet(() ->
+            new UnitCause(
+                Kind.EVICTION_PENDING,
+                "not replaced yet: %s is NotReady, and may return; %s at about %s"
+                    .formatted(node.name(), fate, clock(nanos)),
+                "tolerationSeconds for the node's taint, 300 by default",
+                remedy));
   }
 
   /** Returns what happens next to a node, with a remedy that helps these pods of it. */
@@ -253,14 +251,13 @@ record PodDiagnosis(
       case QUEUED ->
           plane()
               .cause(KubeNode.CONTROLLER_MANAGER, Kind.EVICTION_PENDING)
-              .or(
-                  () ->
-                      Optional.of(
-                          new UnitCause(
-                              Kind.EVICTION_PENDING,
-                              name + " is NotReady, and waits for the taint that evicts its pods",
-                              "--node-eviction-rate 0.1: one node of a zone in 10 s",
-                              waitingHelps(node, pods) ? "wait" : BRING_BACK)));
+              .or(() ->
+                  Optional.of(
+                      new UnitCause(
+                          Kind.EVICTION_PENDING,
+                          name + " is NotReady, and waits for the taint that evicts its pods",
+                          "--node-eviction-rate 0.1: one node of a zone in 10 s",
+                          waitingHelps(node, pods) ? "wait" : BRING_BACK)));
       case SPARED ->
           Optional.of(
               new UnitCause(
@@ -354,18 +351,16 @@ record PodDiagnosis(
 
   private Optional<UnitCause> unmounted(Tree pod) {
     return events(pod, "FailedMount")
-        .filter(
-            event ->
-                event.text("involvedObject.uid").equals(pod.uid())
-                    && !Conditions.holds(pod, "PodReadyToStartContainers"))
+        .filter(event ->
+            event.text("involvedObject.uid").equals(pod.uid())
+                && !Conditions.holds(pod, "PodReadyToStartContainers"))
         .max(Comparator.comparingLong(Tree::revision))
-        .map(
-            event ->
-                new UnitCause(
-                    Kind.CANNOT_START,
-                    "no container starts, because a volume cannot be mounted",
-                    event.text("message"),
-                    supply(pod)));
+        .map(event ->
+            new UnitCause(
+                Kind.CANNOT_START,
+                "no container starts, because a volume cannot be mounted",
+                event.text("message"),
+                supply(pod)));
   }
 
   /** Says how to get a missing object, which may be the work of a program that did not run. */
@@ -373,14 +368,13 @@ record PodDiagnosis(
     List<String> assumed =
         events(pod, "NotSimulated")
             .filter(event -> event.text("message").contains("assumes that it succeeds"))
-            .flatMap(
-                event ->
-                    cluster
-                        .objects()
-                        .find(ApiKind.POD, pod.namespace(), event.text("involvedObject.name"))
-                        .map(PodHost::workload)
-                        .or(() -> Optional.of(event.text("involvedObject.name")))
-                        .stream())
+            .flatMap(event ->
+                cluster
+                    .objects()
+                    .find(ApiKind.POD, pod.namespace(), event.text("involvedObject.name"))
+                    .map(PodHost::workload)
+                    .or(() -> Optional.of(event.text("involvedObject.name")))
+                    .stream())
             .distinct()
             .limit(3)
             .toList();
@@ -398,13 +392,12 @@ record PodDiagnosis(
         .filter(i -> statuses.get(i).has("state.running") && !Pods.isSidecar(specs.get(i)))
         .mapToObj(i -> specs.get(i).text("name"))
         .findFirst()
-        .map(
-            name ->
-                new UnitCause(
-                    Kind.CANNOT_START,
-                    "its containers wait for the init container " + name + " to end",
-                    "initContainers",
-                    "read kubectl logs -c " + name + ", and supply what it waits for"));
+        .map(name ->
+            new UnitCause(
+                Kind.CANNOT_START,
+                "its containers wait for the init container " + name + " to end",
+                "initContainers",
+                "read kubectl logs -c " + name + ", and supply what it waits for"));
   }
 
   private Optional<UnitCause> ofContainer(Tree pod, Tree status) {

@@ -58,10 +58,9 @@ record ProgramAssumptions(KubeSoftware cluster) {
     List<String> reported =
         reports(Set.of(pod.uid())).map(ProgramAssumptions::containerOf).toList();
     return Pods.allContainers(pod).stream()
-        .flatMap(
-            container ->
-                unreported(pod, container, reported.contains(container.text("name")))
-                    .map(text -> line(container.text("name"), text)))
+        .flatMap(container ->
+            unreported(pod, container, reported.contains(container.text("name")))
+                .map(text -> line(container.text("name"), text)))
         .limit(MAX_LINES);
   }
 
@@ -93,23 +92,20 @@ record ProgramAssumptions(KubeSoftware cluster) {
         .flatMap(path -> pod.trees(path).stream())
         .filter(status -> status.text("name").equals(container))
         .map(status -> status.text("containerID").replaceFirst(".*//", ""))
-        .flatMap(
-            id ->
-                cluster.nodes().stream()
-                    .map(KubeNode::host)
-                    .filter(host -> host.name().equals(Pods.node(pod)))
-                    .flatMap(
-                        host -> host.containers().standalone().of(host.containerId(id)).stream()))
+        .flatMap(id ->
+            cluster.nodes().stream()
+                .map(KubeNode::host)
+                .filter(host -> host.name().equals(Pods.node(pod)))
+                .flatMap(host -> host.containers().standalone().of(host.containerId(id)).stream()))
         .map(StandaloneContainer::lifecycle)
         .findFirst();
   }
 
   private Stream<Tree> reports(Set<String> podUids) {
     return objects().all(ApiKind.EVENT).stream()
-        .filter(
-            event ->
-                event.text("reason").equals("NotSimulated")
-                    && podUids.contains(event.text("involvedObject.uid")));
+        .filter(event ->
+            event.text("reason").equals("NotSimulated")
+                && podUids.contains(event.text("involvedObject.uid")));
   }
 
   private static String containerOf(Tree event) {
@@ -123,11 +119,10 @@ record ProgramAssumptions(KubeSoftware cluster) {
   private Optional<String> doubt(Tree pod, Tree container, Tree variable) {
     String value = variable.text("value");
     return missingFile(pod, container, value)
-        .or(
-            () ->
-                NAMES_SERVER.matcher(variable.text("name")).matches()
-                    ? missingServer(pod, value)
-                    : Optional.empty())
+        .or(() ->
+            NAMES_SERVER.matcher(variable.text("name")).matches()
+                ? missingServer(pod, value)
+                : Optional.empty())
         .map(missing -> "it runs although %s names %s".formatted(variable.text("name"), missing));
   }
 
@@ -150,11 +145,9 @@ record ProgramAssumptions(KubeSoftware cluster) {
       return Optional.of(name + ", and there is no such service");
     }
     return service
-        .filter(
-            found ->
-                found.has("spec.selector")
-                    && new TrafficReasons(objects())
-                        .backends(found).stream().noneMatch(Pods::isReady))
+        .filter(found ->
+            found.has("spec.selector")
+                && new TrafficReasons(objects()).backends(found).stream().noneMatch(Pods::isReady))
         .map(found -> "the service " + name + ", which has no ready pod");
   }
 
@@ -169,23 +162,18 @@ record ProgramAssumptions(KubeSoftware cluster) {
       return Optional.empty();
     }
     return mounts.stream()
-        .filter(
-            mount ->
-                mount.text("mountPath").replaceFirst("/$", "").equals(directory)
-                    && !mount.has("subPath"))
-        .flatMap(
-            mount ->
-                pod.trees("spec.volumes").stream()
-                    .filter(volume -> volume.text("name").equals(mount.text("name"))))
-        .filter(
-            volume ->
-                (volume.has("projected") ? volume.trees("projected.sources") : List.of(volume))
-                    .stream().noneMatch(source -> mayHave(source, pod.namespace(), file)))
+        .filter(mount ->
+            mount.text("mountPath").replaceFirst("/$", "").equals(directory)
+                && !mount.has("subPath"))
+        .flatMap(mount ->
+            pod.trees("spec.volumes").stream()
+                .filter(volume -> volume.text("name").equals(mount.text("name"))))
+        .filter(volume ->
+            (volume.has("projected") ? volume.trees("projected.sources") : List.of(volume))
+                .stream().noneMatch(source -> mayHave(source, pod.namespace(), file)))
         .findFirst()
-        .map(
-            volume ->
-                "the file %s, for which the volume %s has no key"
-                    .formatted(path, volume.text("name")));
+        .map(volume ->
+            "the file %s, for which the volume %s has no key".formatted(path, volume.text("name")));
   }
 
   /** Only the files of secrets and config maps are known from the objects. */
@@ -203,10 +191,8 @@ record ProgramAssumptions(KubeSoftware cluster) {
             secret ? ApiKind.SECRET : ApiKind.CONFIG_MAP,
             namespace,
             reference.text("secretName", reference.text("name")))
-        .filter(
-            object ->
-                object.tree("data").get(file) != null
-                    || object.tree("binaryData").get(file) != null)
+        .filter(object ->
+            object.tree("data").get(file) != null || object.tree("binaryData").get(file) != null)
         .isPresent();
   }
 }

@@ -17,14 +17,13 @@ record SpaceReasons(KubeSoftware cluster) {
         space.isAlarmed() || cluster.controlPlanes().stream().anyMatch(space::isTight);
     return (matters ? cluster.liveMembers() : List.<String>of())
         .stream()
-            .map(
-                name ->
-                    "etcd on %s: a file of %s, %s in use, a quota of %s"
-                        .formatted(
-                            name,
-                            size(space.file(name).sizeBytes()),
-                            size(cluster.node(name).etcd().orElseThrow().store().usedBytes()),
-                            size(space.file(name).quotaBytes())));
+            .map(name ->
+                "etcd on %s: a file of %s, %s in use, a quota of %s"
+                    .formatted(
+                        name,
+                        size(space.file(name).sizeBytes()),
+                        size(cluster.node(name).etcd().orElseThrow().store().usedBytes()),
+                        size(space.file(name).quotaBytes())));
   }
 
   private static Quantity size(long bytes) {

@@ -87,14 +87,13 @@ record StaticPodReasons(KubeSoftware cluster) {
     return own.containers()
         .running(PlaneProgram.ETCD)
         .filter(any -> cluster.node(machine).etcdPod().hasReplacedFiles())
-        .map(
-            container ->
-                new Conclusion(
-                    "etcd on %s still uses its old files, which are no longer in its data directory"
-                        .formatted(machine),
-                    "a process keeps its open files, and a stopped kubelet stops no container",
-                    "put the files back, or save a snapshot; to use what is there now, then run"
-                        + " crictl stop "
-                        + container.id().substring(0, 13)));
+        .map(container ->
+            new Conclusion(
+                "etcd on %s still uses its old files, which are no longer in its data directory"
+                    .formatted(machine),
+                "a process keeps its open files, and a stopped kubelet stops no container",
+                "put the files back, or save a snapshot; to use what is there now, then run"
+                    + " crictl stop "
+                    + container.id().substring(0, 13)));
   }
 }

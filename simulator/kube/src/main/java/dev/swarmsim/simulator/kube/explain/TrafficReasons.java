@@ -42,22 +42,19 @@ record TrafficReasons(ObjectCache objects) {
     return pods.stream()
         .filter(Pods::isReady)
         .findFirst()
-        .map(
-            pod ->
-                service.trees("spec.ports").stream()
-                    .flatMap(
-                        port ->
-                            dropped(
-                                pod,
-                                port.text("protocol"),
-                                Pods.port(pod, port.get("targetPort"), port.text("protocol")))))
-        .orElseGet(
-            () ->
-                Stream.of(
-                    new Conclusion(
-                        "connections are refused, because none of its pods is ready",
-                        selector,
-                        "explain " + pods.getFirst().name())));
+        .map(pod ->
+            service.trees("spec.ports").stream()
+                .flatMap(port ->
+                    dropped(
+                        pod,
+                        port.text("protocol"),
+                        Pods.port(pod, port.get("targetPort"), port.text("protocol")))))
+        .orElseGet(() ->
+            Stream.of(
+                new Conclusion(
+                    "connections are refused, because none of its pods is ready",
+                    selector,
+                    "explain " + pods.getFirst().name())));
   }
 
   /**
@@ -81,19 +78,18 @@ record TrafficReasons(ObjectCache objects) {
       }
     }
     return clients.entrySet().stream()
-        .map(
-            blocked ->
-                new Conclusion(
-                    "connections to port %s time out from %s%s"
-                        .formatted(
-                            port,
-                            blocked.getValue().stream()
-                                .limit(MAX_NAMED)
-                                .collect(Collectors.joining(", ")),
-                            blocked.getValue().size() > MAX_NAMED ? " and others" : ""),
-                    blocked.getKey(),
-                    "add a rule for that peer and port, or give the client a label that a rule"
-                        + " selects"));
+        .map(blocked ->
+            new Conclusion(
+                "connections to port %s time out from %s%s"
+                    .formatted(
+                        port,
+                        blocked.getValue().stream()
+                            .limit(MAX_NAMED)
+                            .collect(Collectors.joining(", ")),
+                        blocked.getValue().size() > MAX_NAMED ? " and others" : ""),
+                blocked.getKey(),
+                "add a rule for that peer and port, or give the client a label that a rule"
+                    + " selects"));
   }
 
   private static NetworkPolicies.End end(Tree pod) {

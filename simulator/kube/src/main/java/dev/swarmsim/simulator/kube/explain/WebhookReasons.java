@@ -19,33 +19,31 @@ record WebhookReasons(ObjectCache objects) {
 
   Stream<Conclusion> ofWebhooks(Tree configuration) {
     return configuration.trees("webhooks").stream()
-        .flatMap(
-            hook ->
-                new Webhooks(objects)
-                    .failure(hook).stream()
-                        .map(
-                            failure ->
-                                new Conclusion(
-                                    "the webhook %s cannot be called (%s), so writes of %s %s"
-                                        .formatted(
-                                            hook.text("name"),
-                                            failure,
-                                            hook.trees("rules").stream()
-                                                .flatMap(rule -> rule.texts("resources").stream())
-                                                .distinct()
-                                                .collect(Collectors.joining(", ")),
-                                            hook.text("failurePolicy").equals("Fail")
-                                                ? "fail"
-                                                : "pass unchecked"),
-                                    "failurePolicy: "
-                                        + hook.text("failurePolicy")
-                                        + " in "
-                                        + configuration.text("kind")
-                                        + " "
-                                        + configuration.name(),
-                                    "bring back a pod of the service "
-                                        + hook.text("clientConfig.service.name")
-                                        + "; if the webhook rejects its own pods, exclude them with"
-                                        + " namespaceSelector")));
+        .flatMap(hook ->
+            new Webhooks(objects)
+                .failure(hook).stream()
+                    .map(failure ->
+                        new Conclusion(
+                            "the webhook %s cannot be called (%s), so writes of %s %s"
+                                .formatted(
+                                    hook.text("name"),
+                                    failure,
+                                    hook.trees("rules").stream()
+                                        .flatMap(rule -> rule.texts("resources").stream())
+                                        .distinct()
+                                        .collect(Collectors.joining(", ")),
+                                    hook.text("failurePolicy").equals("Fail")
+                                        ? "fail"
+                                        : "pass unchecked"),
+                            "failurePolicy: "
+                                + hook.text("failurePolicy")
+                                + " in "
+                                + configuration.text("kind")
+                                + " "
+                                + configuration.name(),
+                            "bring back a pod of the service "
+                                + hook.text("clientConfig.service.name")
+                                + "; if the webhook rejects its own pods, exclude them with"
+                                + " namespaceSelector")));
   }
 }

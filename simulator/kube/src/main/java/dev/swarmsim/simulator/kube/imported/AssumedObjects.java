@@ -91,10 +91,9 @@ final class AssumedObjects {
       if (!creating || (programs.isStuck(pod) && Pods.claims(pod).isEmpty())) {
         volumeSources(pod)
             .map(source -> source.tree("secret"))
-            .forEach(
-                secret ->
-                    (creating ? awaited : mounted)
-                        .add("secret " + pod.namespace() + "/" + DataReferences.name(secret)));
+            .forEach(secret ->
+                (creating ? awaited : mounted)
+                    .add("secret " + pod.namespace() + "/" + DataReferences.name(secret)));
       }
     }
     awaited.removeAll(mounted);
@@ -103,11 +102,10 @@ final class AssumedObjects {
 
   static Stream<Tree> volumeSources(Tree pod) {
     return pod.trees("spec.volumes").stream()
-        .flatMap(
-            volume ->
-                volume.has("projected")
-                    ? volume.trees("projected.sources").stream()
-                    : Stream.of(volume));
+        .flatMap(volume ->
+            volume.has("projected")
+                ? volume.trees("projected.sources").stream()
+                : Stream.of(volume));
   }
 
   private void addFor(Tree object) {

@@ -173,14 +173,13 @@ public final class ClusterCollector {
       (kind.isEmpty()
               ? SavedKinds.ofPath(source, 2).filter(any -> alone)
               : SavedKinds.ofEmptyList(type))
-          .ifPresent(
-              known -> {
-                objects.putIfAbsent(known, new TreeMap<>());
-                coverage.emptyList(known, source + list.text("metadata.selfLink"));
-                if (kind.isEmpty()) {
-                  namedByFile.add(known.plural());
-                }
-              });
+          .ifPresent(known -> {
+            objects.putIfAbsent(known, new TreeMap<>());
+            coverage.emptyList(known, source + list.text("metadata.selfLink"));
+            if (kind.isEmpty()) {
+              namedByFile.add(known.plural());
+            }
+          });
     }
     var added = new ArrayList<Tree>();
     for (Object item : items) {
@@ -328,15 +327,13 @@ public final class ClusterCollector {
     return Stream.of(
             Stream.of(object.text("metadata.creationTimestamp")),
             object.trees("status.conditions").stream()
-                .flatMap(
-                    one ->
-                        Stream.of(one.text("lastHeartbeatTime"), one.text("lastTransitionTime"))),
+                .flatMap(one ->
+                    Stream.of(one.text("lastHeartbeatTime"), one.text("lastTransitionTime"))),
             ObservedPrograms.statuses(object).stream()
-                .flatMap(
-                    one ->
-                        Stream.of(
-                            one.text("state.running.startedAt"),
-                            one.text("lastState.terminated.finishedAt"))))
+                .flatMap(one ->
+                    Stream.of(
+                        one.text("state.running.startedAt"),
+                        one.text("lastState.terminated.finishedAt"))))
         .flatMap(Function.identity());
   }
 

@@ -96,10 +96,9 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
         new ClusterFile(ClusterFileFormat.write(capture, StandIns.NONE), capture, StandIns.NONE);
     ClusterLayout.of(file)
         .problem()
-        .ifPresent(
-            problem -> {
-              throw new ImportException(problem);
-            });
+        .ifPresent(problem -> {
+          throw new ImportException(problem);
+        });
     return file;
   }
 
@@ -288,26 +287,24 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
     var unread = new TreeMap<String, List<String>>();
     capture
         .unread()
-        .forEach(
-            (kind, reason) ->
-                unread
-                    .computeIfAbsent(
-                        capture.knows(kind)
-                            ? "assumed: " + capture.version() + " is too old for"
-                            : "unknown, since " + reason,
-                        unused -> new ArrayList<>())
-                    .add(kind.plural()));
+        .forEach((kind, reason) ->
+            unread
+                .computeIfAbsent(
+                    capture.knows(kind)
+                        ? "assumed: " + capture.version() + " is too old for"
+                        : "unknown, since " + reason,
+                    unused -> new ArrayList<>())
+                .add(kind.plural()));
     capture
         .partial()
-        .forEach(
-            (kind, saved) ->
-                unread
-                    .computeIfAbsent(
-                        kind.isNamespaced() && !saved.isEmpty()
-                            ? "unknown outside the namespaces " + Prose.list(saved)
-                            : "unknown, except for those that were saved",
-                        unused -> new ArrayList<>())
-                    .add(kind.plural()));
+        .forEach((kind, saved) ->
+            unread
+                .computeIfAbsent(
+                    kind.isNamespaced() && !saved.isEmpty()
+                        ? "unknown outside the namespaces " + Prose.list(saved)
+                        : "unknown, except for those that were saved",
+                    unused -> new ArrayList<>())
+                .add(kind.plural()));
     unread.forEach((reason, kinds) -> notes.add(reason + ": " + String.join(", ", kinds)));
     if (!capture.version().matches("|v1\\.34\\..*")) {
       notes.add("assumed: " + capture.version() + " behaves as the simulated Kubernetes 1.34");

@@ -68,11 +68,10 @@ final class ClusterMachines {
     }
     nodes.values().stream()
         .sorted(Comparator.comparing(node -> off.contains(node.name())))
-        .forEachOrdered(
-            node -> {
-              boolean plane = visible && isControlPlane(node);
-              (plane ? planes : workers).add(plan(node, plane));
-            });
+        .forEachOrdered(node -> {
+          boolean plane = visible && isControlPlane(node);
+          (plane ? planes : workers).add(plan(node, plane));
+        });
     for (int i = 1; !visible && added.size() < ADDED_PLANES; i++) {
       if (!nodes.containsKey("cp" + i)) {
         added.add("cp" + i);
@@ -149,10 +148,9 @@ final class ClusterMachines {
     NoteText.add(
         notes,
         "not simulated: the pressure on %s, which ends when the copy starts",
-        named(
-            node ->
-                Stream.of("Memory", "Disk", "PID")
-                    .anyMatch(one -> Conditions.holds(node, one + "Pressure"))));
+        named(node ->
+            Stream.of("Memory", "Disk", "PID")
+                .anyMatch(one -> Conditions.holds(node, one + "Pressure"))));
     NoteText.add(
         notes,
         "not simulated: Windows on %s",

@@ -91,13 +91,12 @@ public final class CustomCollector {
     Stream.concat(CustomResources.FIXED_LISTS.stream(), served().stream())
         .filter(name -> !complete.contains(name))
         .forEach(name -> unread.putIfAbsent(name, CustomResources.NOT_SAVED));
-    objects.replaceAll(
-        (id, object) ->
-            object.withServices(
-                object.services().stream()
-                    .filter(one -> services.containsKey(one.key()))
-                    .filter(one -> one.fits(services.get(one.key())))
-                    .toList()));
+    objects.replaceAll((id, object) ->
+        object.withServices(
+            object.services().stream()
+                .filter(one -> services.containsKey(one.key()))
+                .filter(one -> one.fits(services.get(one.key())))
+                .toList()));
     return new CustomResources(
         objects.isEmpty() ? HiddenValues.NONE : key, definitions, objects, unread);
   }

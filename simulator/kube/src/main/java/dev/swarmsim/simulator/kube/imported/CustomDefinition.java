@@ -74,9 +74,8 @@ public record CustomDefinition(Tree stored) {
   private static Object withoutZeros(Object value) {
     return switch (value) {
       case Tree tree ->
-          tree.mapValues(
-              (key, inner) ->
-                  key.equals("default") ? inner : isZero(inner) ? null : withoutZeros(inner));
+          tree.mapValues((key, inner) ->
+              key.equals("default") ? inner : isZero(inner) ? null : withoutZeros(inner));
       case List<?> items -> items.stream().map(CustomDefinition::withoutZeros).toList();
       default -> value;
     };

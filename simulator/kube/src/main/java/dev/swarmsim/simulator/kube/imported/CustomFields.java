@@ -28,13 +28,12 @@ final class CustomFields {
     var hashes = new TreeMap<String, String>();
     // Without the prefix of a placeholder, which would mark the whole file as hidden.
     values(object)
-        .forEach(
-            (path, value) ->
-                hashes.put(
-                    path,
-                    value.equals(Tree.EMPTY)
-                        ? EMPTY
-                        : key.placeholder(owner, path, TreeJson.of(value)).split(":", 2)[1]));
+        .forEach((path, value) ->
+            hashes.put(
+                path,
+                value.equals(Tree.EMPTY)
+                    ? EMPTY
+                    : key.placeholder(owner, path, TreeJson.of(value)).split(":", 2)[1]));
     return hashes;
   }
 
@@ -63,12 +62,11 @@ final class CustomFields {
         object
             .withAnnotation(LastManifest.ANNOTATION, null)
             .tree("metadata")
-            .mapValues(
-                (key, value) ->
-                    key.matches("labels|annotations|finalizers|ownerReferences")
-                            && !value.equals(Tree.EMPTY)
-                        ? value
-                        : null);
+            .mapValues((key, value) ->
+                key.matches("labels|annotations|finalizers|ownerReferences")
+                        && !value.equals(Tree.EMPTY)
+                    ? value
+                    : null);
     Tree content =
         object
             .put("apiVersion", null)
@@ -82,15 +80,14 @@ final class CustomFields {
   }
 
   private static void add(String prefix, Tree tree, SortedMap<String, Object> values) {
-    tree.forEach(
-        (key, value) -> {
-          String path = prefix + (PLAIN_KEY.matcher(key).matches() ? key : TreeJson.of(key));
-          if (value instanceof Tree inner && !inner.isEmpty()) {
-            add(path + ".", inner, values);
-          } else {
-            values.put(path, value);
-          }
-        });
+    tree.forEach((key, value) -> {
+      String path = prefix + (PLAIN_KEY.matcher(key).matches() ? key : TreeJson.of(key));
+      if (value instanceof Tree inner && !inner.isEmpty()) {
+        add(path + ".", inner, values);
+      } else {
+        values.put(path, value);
+      }
+    });
   }
 
   /** To a merge patch and to most schemas, a null means that the field is not set. */

@@ -105,9 +105,8 @@ public record CustomObject(Tree stored) {
   public Optional<DerivedSecret> secret() {
     return Optional.of(stored.tree("secret"))
         .filter(one -> !one.isEmpty())
-        .map(
-            one ->
-                new DerivedSecret(stored.text("namespace"), one.text("name"), one.texts("keys")));
+        .map(one ->
+            new DerivedSecret(stored.text("namespace"), one.text("name"), one.texts("keys")));
   }
 
   CustomObject withServices(List<ServiceReference> services) {

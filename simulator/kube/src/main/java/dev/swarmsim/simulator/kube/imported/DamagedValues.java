@@ -54,41 +54,40 @@ final class DamagedValues {
   }
 
   private Tree repair(SchemaType type, Tree tree, String parent, String subject) {
-    return tree.mapValues(
-        (key, value) -> {
-          if (isSound(type, key, value)) {
-            return value;
-          }
-          SchemaField field = type.field(key);
-          String path = parent + "." + key;
-          UnaryOperator<Object> each =
-              item ->
-                  field.type() != null && item instanceof Tree inner
-                      ? repair(field.type(), inner, path, subject)
-                      : field.element().equals("string")
-                              && (item instanceof Number || item instanceof Boolean)
-                          ? item.toString()
-                          : field.element().equals("bytes") ? "" : item;
-          Object repaired =
-              value instanceof List<?> items
-                  ? items.stream().map(each).toList()
-                  : value instanceof Tree map && field.arity() == SchemaField.Arity.MAP
-                      ? map.mapValues((name, item) -> each.apply(item))
-                      : each.apply(value);
-          boolean sound = isSound(type, key, repaired);
-          if (!sound || field.type() == null) {
-            paths.add(path);
-          }
-          boolean isDate =
-              field.element().endsWith("Time")
-                  && (!key.equals("deletionTimestamp") || value.equals("null"));
-          if (!sound && !isDate && !UNNEEDED.matcher(path).matches()) {
-            throw new ImportException(
-                "%s is invalid: answers depend on %s, whose value is damaged; correct it, or save the object again"
-                    .formatted(subject, path.substring(path.indexOf('.') + 1)));
-          }
-          return sound ? repaired : null;
-        });
+    return tree.mapValues((key, value) -> {
+      if (isSound(type, key, value)) {
+        return value;
+      }
+      SchemaField field = type.field(key);
+      String path = parent + "." + key;
+      UnaryOperator<Object> each =
+          item ->
+              field.type() != null && item instanceof Tree inner
+                  ? repair(field.type(), inner, path, subject)
+                  : field.element().equals("string")
+                          && (item instanceof Number || item instanceof Boolean)
+                      ? item.toString()
+                      : field.element().equals("bytes") ? "" : item;
+      Object repaired =
+          value instanceof List<?> items
+              ? items.stream().map(each).toList()
+              : value instanceof Tree map && field.arity() == SchemaField.Arity.MAP
+                  ? map.mapValues((name, item) -> each.apply(item))
+                  : each.apply(value);
+      boolean sound = isSound(type, key, repaired);
+      if (!sound || field.type() == null) {
+        paths.add(path);
+      }
+      boolean isDate =
+          field.element().endsWith("Time")
+              && (!key.equals("deletionTimestamp") || value.equals("null"));
+      if (!sound && !isDate && !UNNEEDED.matcher(path).matches()) {
+        throw new ImportException(
+            "%s is invalid: answers depend on %s, whose value is damaged; correct it, or save the object again"
+                .formatted(subject, path.substring(path.indexOf('.') + 1)));
+      }
+      return sound ? repaired : null;
+    });
   }
 
   private static boolean isSound(SchemaType type, String key, Object value) {
@@ -116,34 +115,28 @@ final class DamagedValues {
       return;
     }
     paths.add("metadata.uid");
-    objects.replaceAll(
-        (kind, all) ->
-            all.stream()
-                .map(
-                    object -> {
-                      UnaryOperator<Tree> own =
-                          reference ->
-                              !shared.contains(reference.text("uid"))
-                                  ? reference
-                                  : reference.put(
-                                      "uid",
-                                      Names.uid(
-                                          new RandomStreams(0)
-                                              .stream(
-                                                  "scrubbed-uid",
-                                                  reference.text("kind", kind.kind()),
-                                                  ApiKind.of(reference)
-                                                          .map(ApiKind::isNamespaced)
-                                                          .orElse(true)
-                                                      ? reference.text(
-                                                          "namespace", object.namespace())
-                                                      : "",
-                                                  reference.text("name"))));
-                      return object
-                          .edit("metadata", own)
-                          .edit(Owners.PATH, own)
-                          .edit("spec.claimRef", own);
-                    })
-                .toList());
+    objects.replaceAll((kind, all) ->
+        all.stream()
+            .map(object -> {
+              UnaryOperator<Tree> own =
+                  reference ->
+                      !shared.contains(reference.text("uid"))
+                          ? reference
+                          : reference.put(
+                              "uid",
+                              Names.uid(
+                                  new RandomStreams(0)
+                                      .stream(
+                                          "scrubbed-uid",
+                                          reference.text("kind", kind.kind()),
+                                          ApiKind.of(reference)
+                                                  .map(ApiKind::isNamespaced)
+                                                  .orElse(true)
+                                              ? reference.text("namespace", object.namespace())
+                                              : "",
+                                          reference.text("name"))));
+              return object.edit("metadata", own).edit(Owners.PATH, own).edit("spec.claimRef", own);
+            })
+            .toList());
   }
 }

@@ -19,9 +19,8 @@ public record DerivedSecret(String namespace, String name, List<String> keys) {
   public static Optional<DerivedSecret> of(Tree object) {
     boolean fails =
         items(object, "status.conditions")
-            .anyMatch(
-                one ->
-                    one.text("type").matches("Ready|Synced") && one.text("status").equals("False"));
+            .anyMatch(one ->
+                one.text("type").matches("Ready|Synced") && one.text("status").equals("False"));
     DerivedSecret secret =
         switch (ApiKind.qualifiedKind(object)) {
           case "SealedSecret.bitnami.com" ->

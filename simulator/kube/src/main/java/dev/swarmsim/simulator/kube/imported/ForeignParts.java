@@ -57,10 +57,9 @@ public record ForeignParts(
             .flatMap(Function.identity())
             .toList();
     return Stream.of("cluster-autoscaler", "karpenter")
-        .filter(
-            name ->
-                traces.stream()
-                    .anyMatch(trace -> trace.startsWith(name) || trace.contains("/" + name)));
+        .filter(name ->
+            traces.stream()
+                .anyMatch(trace -> trace.startsWith(name) || trace.contains("/" + name)));
   }
 
   private static List<String> sorted(Stream<String> names) {

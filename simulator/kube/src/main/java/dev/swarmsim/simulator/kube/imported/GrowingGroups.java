@@ -59,12 +59,10 @@ public final class GrowingGroups {
   GrowingGroups(ClusterCapture capture, SortedMap<String, Long> limits) {
     this.hopeless =
         capture.all(ApiKind.POD).stream()
-            .filter(
-                pod ->
-                    Pods.node(pod).isEmpty()
-                        && capture.capturedNanos()
-                                - Times.parse(pod.text("metadata.creationTimestamp"))
-                            > GROWTH_NANOS)
+            .filter(pod ->
+                Pods.node(pod).isEmpty()
+                    && capture.capturedNanos() - Times.parse(pod.text("metadata.creationTimestamp"))
+                        > GROWTH_NANOS)
             .map(Tree::uid)
             .collect(Collectors.toSet());
     Set<String> taken =
@@ -74,21 +72,19 @@ public final class GrowingGroups {
             .mapToObj(number -> "added-" + number)
             .filter(name -> !taken.contains(name))
             .iterator();
-    limits.forEach(
-        (label, max) -> {
-          List<Tree> members = members(capture, label);
-          var byZone = new TreeMap<String, Tree>();
-          members.forEach(
-              member ->
-                  byZone.computeIfAbsent(Nodes.zone(member), zone -> template(member, members)));
-          groups.add(
-              new Growing(
-                  label,
-                  List.copyOf(byZone.values()),
-                  Stream.generate(names::next)
-                      .limit(members.isEmpty() ? 0 : Math.max(0, max - members.size()))
-                      .toList()));
-        });
+    limits.forEach((label, max) -> {
+      List<Tree> members = members(capture, label);
+      var byZone = new TreeMap<String, Tree>();
+      members.forEach(
+          member -> byZone.computeIfAbsent(Nodes.zone(member), zone -> template(member, members)));
+      groups.add(
+          new Growing(
+              label,
+              List.copyOf(byZone.values()),
+              Stream.generate(names::next)
+                  .limit(members.isEmpty() ? 0 : Math.max(0, max - members.size()))
+                  .toList()));
+    });
   }
 
   /** Returns the imported nodes of a group. */
@@ -123,20 +119,18 @@ public final class GrowingGroups {
     Tree labels =
         member
             .labels()
-            .mapValues(
-                (key, value) ->
-                    !value.equals(member.name())
-                            && (key.matches("(.*/)?(zone|region)")
-                                || members.stream()
-                                    .allMatch(other -> value.equals(other.labels().get(key))))
-                        ? value
-                        : null);
+            .mapValues((key, value) ->
+                !value.equals(member.name())
+                        && (key.matches("(.*/)?(zone|region)")
+                            || members.stream()
+                                .allMatch(other -> value.equals(other.labels().get(key))))
+                    ? value
+                    : null);
     List<Tree> taints =
         Nodes.taints(member).stream()
-            .filter(
-                taint ->
-                    !taint.text("key").startsWith("node.kubernetes.io/")
-                        && members.stream().allMatch(other -> Nodes.taints(other).contains(taint)))
+            .filter(taint ->
+                !taint.text("key").startsWith("node.kubernetes.io/")
+                    && members.stream().allMatch(other -> Nodes.taints(other).contains(taint)))
             .toList();
     return ApiKind.NODE
         .named("", member.name())
@@ -219,12 +213,11 @@ public final class GrowingGroups {
           List<Tree> daemons =
               objects.podsOn(template.name()).stream()
                   .filter(ApiKind.DAEMON_SET::controls)
-                  .map(
-                      daemon ->
-                          daemon
-                              .with("spec.nodeName", node.name())
-                              .with("metadata.name", daemon.name() + node.name())
-                              .with("metadata.uid", daemon.uid() + node.name()))
+                  .map(daemon ->
+                      daemon
+                          .with("spec.nodeName", node.name())
+                          .with("metadata.name", daemon.name() + node.name())
+                          .with("metadata.uid", daemon.uid() + node.name()))
                   .toList();
           done =
               (Nodes.topology(node, "zone").isEmpty() || liveZones.contains(Nodes.zone(node)))

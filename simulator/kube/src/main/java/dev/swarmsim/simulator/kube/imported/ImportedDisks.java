@@ -46,10 +46,8 @@ final class ImportedDisks {
       put(
           ApiKind.VOLUME_ATTACHMENT,
           DiskUse.ofAttachment(objects, read)
-              .map(
-                  use ->
-                      read.with(
-                          "metadata.name", use.disk().attachmentName(read.text("spec.nodeName"))))
+              .map(use ->
+                  read.with("metadata.name", use.disk().attachmentName(read.text("spec.nodeName"))))
               .orElse(read));
     }
     if (!capture.knows(ApiKind.CSI_DRIVER)) {
@@ -72,11 +70,10 @@ final class ImportedDisks {
   /** Returns the nodes on which pods have mounted a disk. */
   private List<Tree> mountingNodes(DiskUse use) {
     return use.podsByNode().entrySet().stream()
-        .filter(
-            node ->
-                !node.getValue().stream()
-                    .flatMap(pod -> ObservedPrograms.statuses(pod).stream())
-                    .allMatch(ObservedPrograms::isCreating))
+        .filter(node ->
+            !node.getValue().stream()
+                .flatMap(pod -> ObservedPrograms.statuses(pod).stream())
+                .allMatch(ObservedPrograms::isCreating))
         .flatMap(node -> objects.find(ApiKind.NODE, "", node.getKey()).stream())
         .toList();
   }
@@ -88,11 +85,10 @@ final class ImportedDisks {
   private void assumeDriver(String driver, List<DiskUse> own) {
     boolean attaches =
         own.stream()
-            .anyMatch(
-                use ->
-                    !use.listingNodes().isEmpty()
-                        || !use.attachments().isEmpty()
-                        || use.volumes().stream().noneMatch(volume -> volume.has("spec.csi")));
+            .anyMatch(use ->
+                !use.listingNodes().isEmpty()
+                    || !use.attachments().isEmpty()
+                    || use.volumes().stream().noneMatch(volume -> volume.has("spec.csi")));
     boolean mountsUnattached =
         own.stream()
             .flatMap(use -> mountingNodes(use).stream())

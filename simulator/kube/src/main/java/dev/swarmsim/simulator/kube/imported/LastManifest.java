@@ -79,14 +79,13 @@ public final class LastManifest {
         .max(bySize)
         .or(() -> entries.stream().max(bySize).filter(one -> one.text("operation").equals("Apply")))
         .map(entry -> (Tree) owned(object, entry.tree("fieldsV1")))
-        .map(
-            manifest ->
-                manifest
-                    .put("apiVersion", object.get("apiVersion"))
-                    .put("kind", object.get("kind"))
-                    .put("status", null)
-                    .with("metadata.name", object.name())
-                    .with("metadata.namespace", object.at("metadata.namespace")));
+        .map(manifest ->
+            manifest
+                .put("apiVersion", object.get("apiVersion"))
+                .put("kind", object.get("kind"))
+                .put("status", null)
+                .with("metadata.name", object.name())
+                .with("metadata.namespace", object.at("metadata.namespace")));
   }
 
   /** Returns the parts of a value that a set of managed fields names; all if it names no part. */

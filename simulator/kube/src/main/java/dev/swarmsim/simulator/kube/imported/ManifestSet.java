@@ -240,9 +240,8 @@ public final class ManifestSet {
   /** Returns the configurations of webhooks, with their defaults. A copy does not get them. */
   public List<Tree> webhooks() {
     return Stream.of(ApiKind.MUTATING_WEBHOOKS, ApiKind.VALIDATING_WEBHOOKS)
-        .flatMap(
-            kind ->
-                all(kind).stream().map(one -> ClusterCollector.normal(kind, one, new TreeSet<>())))
+        .flatMap(kind ->
+            all(kind).stream().map(one -> ClusterCollector.normal(kind, one, new TreeSet<>())))
         .toList();
   }
 
@@ -304,30 +303,28 @@ public final class ManifestSet {
     Stream<Tree> ofPods = applied().stream().flatMap(ManifestSet::namedByPods);
     ClusterCapture using = capture(users);
     return Stream.concat(AssumedObjects.of(using, new ObservedPrograms(using)).stream(), ofPods)
-        .map(
-            one ->
-                one.without("metadata.uid")
-                    .without("spec.claimRef")
-                    .without("metadata.creationTimestamp")
-                    .put("status", null))
-        .filter(
-            one -> {
-              ApiKind kind = ApiKind.of(one).orElseThrow();
-              boolean exists =
-                  present
-                      .find(kind, one.key())
-                      .filter(old -> old.tree("data").keys().containsAll(one.tree("data").keys()))
-                      .isPresent();
-              // Kubernetes creates these two in each namespace.
-              boolean automatic =
-                  kind == ApiKind.SERVICE_ACCOUNT
-                      ? one.name().equals("default")
-                      : one.name().equals("kube-root-ca.crt");
-              return (DefaultCluster.is(cluster) || !cluster.knows(kind, one.namespace()))
-                  && !exists
-                  && !automatic
-                  && all(kind).stream().noneMatch(own -> own.key().equals(one.key()));
-            })
+        .map(one ->
+            one.without("metadata.uid")
+                .without("spec.claimRef")
+                .without("metadata.creationTimestamp")
+                .put("status", null))
+        .filter(one -> {
+          ApiKind kind = ApiKind.of(one).orElseThrow();
+          boolean exists =
+              present
+                  .find(kind, one.key())
+                  .filter(old -> old.tree("data").keys().containsAll(one.tree("data").keys()))
+                  .isPresent();
+          // Kubernetes creates these two in each namespace.
+          boolean automatic =
+              kind == ApiKind.SERVICE_ACCOUNT
+                  ? one.name().equals("default")
+                  : one.name().equals("kube-root-ca.crt");
+          return (DefaultCluster.is(cluster) || !cluster.knows(kind, one.namespace()))
+              && !exists
+              && !automatic
+              && all(kind).stream().noneMatch(own -> own.key().equals(one.key()));
+        })
         .distinct()
         .toList();
   }
@@ -344,12 +341,11 @@ public final class ManifestSet {
         spec.trees("volumes").stream()
             .filter(volume -> volume.has("persistentVolumeClaim"))
             // Nothing is known of such a claim, so it ties its pods to no place.
-            .map(
-                volume ->
-                    ApiKind.CLAIM
-                        .named(object.namespace(), volume.text("persistentVolumeClaim.claimName"))
-                        .with("spec.accessModes", List.of("ReadWriteMany"))
-                        .with("spec.resources.requests.storage", "1Gi")),
+            .map(volume ->
+                ApiKind.CLAIM
+                    .named(object.namespace(), volume.text("persistentVolumeClaim.claimName"))
+                    .with("spec.accessModes", List.of("ReadWriteMany"))
+                    .with("spec.resources.requests.storage", "1Gi")),
         Stream.of(spec.text("runtimeClassName"))
             .filter(name -> !name.isEmpty())
             .map(name -> ApiKind.RUNTIME_CLASS.named("", name).put("handler", "assumed")));

@@ -45,13 +45,12 @@ final class NodeSurroundings {
         capture.all(ApiKind.NODE).stream().collect(Collectors.toMap(Tree::name, one -> one));
     var kept = new TreeSet<>(List.of("default"));
     capture.all(ApiKind.POD).stream()
-        .filter(
-            pod ->
-                !Pods.isFinished(pod)
-                    && (Pods.node(pod).equals(node.name())
-                        || !Pods.isReady(pod)
-                        || PlacementModel.mayLoseItsPlace(
-                            pod, nodes.getOrDefault(Pods.node(pod), Tree.EMPTY))))
+        .filter(pod ->
+            !Pods.isFinished(pod)
+                && (Pods.node(pod).equals(node.name())
+                    || !Pods.isReady(pod)
+                    || PlacementModel.mayLoseItsPlace(
+                        pod, nodes.getOrDefault(Pods.node(pod), Tree.EMPTY))))
         .forEach(pod -> kept.add(pod.namespace()));
     Stream.of(ApiKind.DAEMON_SET, ApiKind.CRON_JOB)
         .flatMap(kind -> capture.all(kind).stream())
@@ -64,19 +63,16 @@ final class NodeSurroundings {
     var partial = new TreeMap<>(capture.partial());
     DROPPED.stream()
         .filter(objects::containsKey)
-        .forEach(
-            kind -> {
-              objects.put(
-                  kind,
-                  capture.all(kind).stream()
-                      .filter(one -> kept.contains(one.namespace()))
-                      .toList());
-              partial.put(
-                  kind,
-                  kept.stream()
-                      .filter(name -> capture.knows(kind, name))
-                      .collect(Collectors.toCollection(TreeSet::new)));
-            });
+        .forEach(kind -> {
+          objects.put(
+              kind,
+              capture.all(kind).stream().filter(one -> kept.contains(one.namespace())).toList());
+          partial.put(
+              kind,
+              kept.stream()
+                  .filter(name -> capture.knows(kind, name))
+                  .collect(Collectors.toCollection(TreeSet::new)));
+        });
     return new ClusterCapture(
         capture.captured(),
         capture.version(),

@@ -314,10 +314,9 @@ public final class ObservedPrograms {
     return Optional.ofNullable(programs.get(key(pod.uid(), container)))
         .or(() -> Optional.ofNullable(programs.get(specKey(pod, container))))
         .or(() -> Optional.ofNullable(programs.get(key(pod.namespace(), container))))
-        .or(
-            () ->
-                Optional.of(Program.endless(State.LACKS_IMAGE))
-                    .filter(any -> missingImages.getOrDefault(container.text("image"), false)))
+        .or(() ->
+            Optional.of(Program.endless(State.LACKS_IMAGE))
+                .filter(any -> missingImages.getOrDefault(container.text("image"), false)))
         .or(() -> Optional.of(usual(pod, container)).filter(any -> hasHiddenCommand(container)));
   }
 }

@@ -104,9 +104,8 @@ public final class PrivateValues {
     var objects = new TreeMap<ApiKind, List<Tree>>();
     capture
         .objects()
-        .forEach(
-            (kind, all) ->
-                objects.put(kind, all.stream().map(one -> values.hide(kind, one)).toList()));
+        .forEach((kind, all) ->
+            objects.put(kind, all.stream().map(one -> values.hide(kind, one)).toList()));
     var notes = new ArrayList<>(capture.notes());
     notes.addFirst(
         "left out: "
@@ -127,9 +126,8 @@ public final class PrivateValues {
   private Tree hide(ApiKind kind, Tree object) {
     Tree hidden = hide(object.namespace(), kind, object);
     return applied(kind, object)
-        .map(
-            applied ->
-                hidden.withAnnotation(LAST_APPLIED, hide(object.namespace(), kind, applied) + "\n"))
+        .map(applied ->
+            hidden.withAnnotation(LAST_APPLIED, hide(object.namespace(), kind, applied) + "\n"))
         .orElse(hidden);
   }
 
@@ -240,24 +238,22 @@ public final class PrivateValues {
 
   private Tree annotations(String namespace, Tree annotations) {
     Tree hidden =
-        annotations.mapValues(
-            (name, value) ->
-                PUBLIC_ANNOTATION.matcher(name).matches() || isDirective(name, value)
-                    ? value
-                    : placeholder(namespace, name, (String) value));
+        annotations.mapValues((name, value) ->
+            PUBLIC_ANNOTATION.matcher(name).matches() || isDirective(name, value)
+                ? value
+                : placeholder(namespace, name, (String) value));
     return hidden.isEmpty() && mask.isEmpty() ? null : hidden;
   }
 
   private Tree values(String namespace, SchemaField field, Tree map) {
-    return map.mapValues(
-        (name, value) -> {
-          if (isDirective(name, value)) {
-            return value;
-          }
-          return field.element().equals("bytes")
-              ? binary(namespace, name, (String) value)
-              : placeholder(namespace, name, (String) value);
-        });
+    return map.mapValues((name, value) -> {
+      if (isDirective(name, value)) {
+        return value;
+      }
+      return field.element().equals("bytes")
+          ? binary(namespace, name, (String) value)
+          : placeholder(namespace, name, (String) value);
+    });
   }
 
   /** Returns whether an entry of a map tells a patch to delete or replace something. */

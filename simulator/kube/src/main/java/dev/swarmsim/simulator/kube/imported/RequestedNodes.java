@@ -78,21 +78,20 @@ final class RequestedNodes {
             Tree.EMPTY.with(Nodes.REQUIRED_AFFINITY, object.at("spec.nodeAffinity.required")));
       }
     }
-    needed.forEach(
-        (name, amount) -> {
-          if (amount.compareTo(Quantity.parse(SIZE.text(name, "0"))) > 0) {
-            size =
-                size.put(
-                    name,
-                    Collections.min(
-                            List.of(
-                                amount,
-                                MAX_SIZE.get(name) == null
-                                    ? amount
-                                    : Quantity.parse(MAX_SIZE.value(name))))
-                        .toString());
-          }
-        });
+    needed.forEach((name, amount) -> {
+      if (amount.compareTo(Quantity.parse(SIZE.text(name, "0"))) > 0) {
+        size =
+            size.put(
+                name,
+                Collections.min(
+                        List.of(
+                            amount,
+                            MAX_SIZE.get(name) == null
+                                ? amount
+                                : Quantity.parse(MAX_SIZE.value(name))))
+                    .toString());
+      }
+    });
     specs.forEach(this::addTopology);
     Stream.of("a", "b", "c").filter(any -> zones.size() < ZONES).forEachOrdered(zones::add);
     perPool = Math.max(perPool, zones.size());
@@ -103,10 +102,8 @@ final class RequestedNodes {
   private void count(Tree pod, long replicas, Map<String, Quantity> needed) {
     long share = Math.min(Math.ceilDiv(replicas, NODES - NODES / ZONES), 110);
     Pods.resources(pod, "requests")
-        .forEach(
-            (name, amount) ->
-                LongStream.range(0, share)
-                    .forEach(any -> needed.merge(name, amount, Quantity::plus)));
+        .forEach((name, amount) ->
+            LongStream.range(0, share).forEach(any -> needed.merge(name, amount, Quantity::plus)));
     boolean apart =
         !apartTerms(pod.tree("spec")).isEmpty()
             || Pods.allContainers(pod).stream()
@@ -130,11 +127,10 @@ final class RequestedNodes {
         .forEach(topologyKeys::add);
     for (String key : ZONE_KEYS) {
       values(spec, key)
-          .forEach(
-              zone -> {
-                zones.add(zone);
-                topologyKeys.add(key);
-              });
+          .forEach(zone -> {
+            zones.add(zone);
+            topologyKeys.add(key);
+          });
     }
   }
 
@@ -143,16 +139,14 @@ final class RequestedNodes {
     var all = new ArrayList<Tree>();
     spec.trees(Nodes.REQUIRED_AFFINITY + ".nodeSelectorTerms").stream()
         .limit(terms)
-        .forEach(
-            term -> {
-              all.addAll(term.trees("matchExpressions"));
-              term.trees("matchFields").forEach(field -> all.add(field.put("key", Nodes.HOSTNAME)));
-            });
+        .forEach(term -> {
+          all.addAll(term.trees("matchExpressions"));
+          term.trees("matchFields").forEach(field -> all.add(field.put("key", Nodes.HOSTNAME)));
+        });
     spec.tree("nodeSelector")
         .putAll(Tree.of(Nodes.HOSTNAME, spec.get("nodeName")))
-        .forEach(
-            (key, value) ->
-                all.add(Tree.of("key", key, "operator", "In", "values", List.of(value))));
+        .forEach((key, value) ->
+            all.add(Tree.of("key", key, "operator", "In", "values", List.of(value))));
     return all;
   }
 
@@ -167,12 +161,11 @@ final class RequestedNodes {
   private void addLabels(Tree spec) {
     Tree labels = labels(spec);
     List<String> named = values(spec, Nodes.HOSTNAME);
-    named.forEach(
-        host ->
-            hosts.merge(
-                host,
-                labels.put(Nodes.ZONE, values(spec, Nodes.ZONE).stream().findFirst().orElse(null)),
-                Tree::putAll));
+    named.forEach(host ->
+        hosts.merge(
+            host,
+            labels.put(Nodes.ZONE, values(spec, Nodes.ZONE).stream().findFirst().orElse(null)),
+            Tree::putAll));
     if (!named.isEmpty() || !suits(labels, spec)) {
       return;
     }

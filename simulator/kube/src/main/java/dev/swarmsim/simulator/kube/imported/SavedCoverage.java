@@ -97,9 +97,8 @@ final class SavedCoverage {
     Function<ApiKind, List<String>> named =
         kind ->
             empty.getOrDefault(kind, List.of()).stream()
-                .flatMap(
-                    path ->
-                        SavedKinds.segments(path).stream().filter(candidates::contains).limit(1))
+                .flatMap(path ->
+                    SavedKinds.segments(path).stream().filter(candidates::contains).limit(1))
                 .toList();
     // In the one text of cluster-info dump -A, kube-public and kube-node-lease leave only empty
     // lists.
@@ -112,39 +111,35 @@ final class SavedCoverage {
             || names.contains(PUBLIC)
             || named.apply(ApiKind.POD).contains(PUBLIC);
     Map<ApiKind, Set<String>> lacking = lacking(objects);
-    damaged.forEach(
-        (kind, paths) ->
-            paths.forEach(
-                path ->
-                    lacking
-                        .computeIfAbsent(kind, unused -> new HashSet<>())
-                        .addAll(kind.isNamespaced() ? SavedKinds.segments(path) : names)));
+    damaged.forEach((kind, paths) ->
+        paths.forEach(path ->
+            lacking
+                .computeIfAbsent(kind, unused -> new HashSet<>())
+                .addAll(kind.isNamespaced() ? SavedKinds.segments(path) : names)));
     var partial = new TreeMap<ApiKind, SortedSet<String>>();
-    objects.forEach(
-        (kind, all) -> {
-          SortedSet<String> covered = namespaces(kind, all);
-          // A collector that writes lists saves a single object only because something refers to
-          // it.
-          if (kind.isNamespaced() && listed.containsKey(ApiKind.POD)) {
-            covered.retainAll(listed.getOrDefault(kind, Set.of()));
-          }
-          covered.addAll(named.apply(kind));
-          boolean whole =
-              kind != ApiKind.NAMESPACE && (!kind.isNamespaced() || spanning.contains(kind));
-          if (whole
-              || (empty.containsKey(kind)
-                  && named.apply(kind).isEmpty()
-                  && !byNamespace.contains(kind)
-                  && (all.isEmpty() || wholeText))) {
-            covered.addAll(names);
-          }
-          covered.removeAll(lacking.getOrDefault(kind, Set.of()));
-          if (!stated.contains(kind)
-              && (lacking.containsKey(kind)
-                  || !(whole || (allNames && covered.containsAll(names))))) {
-            partial.put(kind, covered);
-          }
-        });
+    objects.forEach((kind, all) -> {
+      SortedSet<String> covered = namespaces(kind, all);
+      // A collector that writes lists saves a single object only because something refers to
+      // it.
+      if (kind.isNamespaced() && listed.containsKey(ApiKind.POD)) {
+        covered.retainAll(listed.getOrDefault(kind, Set.of()));
+      }
+      covered.addAll(named.apply(kind));
+      boolean whole =
+          kind != ApiKind.NAMESPACE && (!kind.isNamespaced() || spanning.contains(kind));
+      if (whole
+          || (empty.containsKey(kind)
+              && named.apply(kind).isEmpty()
+              && !byNamespace.contains(kind)
+              && (all.isEmpty() || wholeText))) {
+        covered.addAll(names);
+      }
+      covered.removeAll(lacking.getOrDefault(kind, Set.of()));
+      if (!stated.contains(kind)
+          && (lacking.containsKey(kind) || !(whole || (allNames && covered.containsAll(names))))) {
+        partial.put(kind, covered);
+      }
+    });
     return partial;
   }
 
@@ -160,18 +155,15 @@ final class SavedCoverage {
     var saved = new ObjectCache();
     objects.forEach(saved::mirror);
     var lacking = new EnumMap<ApiKind, Set<String>>(ApiKind.class);
-    objects.forEach(
-        (kind, all) ->
-            all.stream()
-                .filter(one -> !one.isDeleting())
-                .forEach(
-                    object ->
-                        lackedBy(kind, object, saved)
-                            .forEach(
-                                missing ->
-                                    lacking
-                                        .computeIfAbsent(missing, unused -> new HashSet<>())
-                                        .add(object.namespace()))));
+    objects.forEach((kind, all) ->
+        all.stream()
+            .filter(one -> !one.isDeleting())
+            .forEach(object ->
+                lackedBy(kind, object, saved)
+                    .forEach(missing ->
+                        lacking
+                            .computeIfAbsent(missing, unused -> new HashSet<>())
+                            .add(object.namespace()))));
     return lacking;
   }
 
@@ -193,9 +185,8 @@ final class SavedCoverage {
     long ready = object.number("status.readyReplicas") + object.number("status.numberReady");
     if (ready > 0 && kind == ApiKind.DEPLOYMENT) {
       Stream.of(ApiKind.REPLICA_SET, ApiKind.POD)
-          .filter(
-              other ->
-                  saved.selected(other, object.namespace(), Selector.ofWorkload(object)).isEmpty())
+          .filter(other ->
+              saved.selected(other, object.namespace(), Selector.ofWorkload(object)).isEmpty())
           .forEach(lacked::add);
     } else if (ready > 0 && saved.ownedBy(ApiKind.POD, object.uid()).size() < ready) {
       lacked.add(ApiKind.POD);

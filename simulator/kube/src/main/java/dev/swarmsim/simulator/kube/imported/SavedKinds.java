@@ -67,11 +67,10 @@ final class SavedKinds {
     // A directory "namespaces" holds objects of all kinds.
     List<ApiKind> kinds =
         last.stream()
-            .flatMap(
-                name ->
-                    named(name)
-                        .filter(kind -> kind != ApiKind.NAMESPACE || name.equals(last.getFirst()))
-                        .stream())
+            .flatMap(name ->
+                named(name)
+                    .filter(kind -> kind != ApiKind.NAMESPACE || name.equals(last.getFirst()))
+                    .stream())
             .distinct()
             .toList();
     return kinds.size() == 1 ? Optional.of(kinds.getFirst()) : Optional.empty();
@@ -81,27 +80,20 @@ final class SavedKinds {
   static Optional<ApiKind> stated(Tree object) {
     return ApiKind.of(object)
         .filter(ImportedKinds.ALL::contains)
-        .or(
-            () ->
-                named(object.text("kind"))
-                    .filter(
-                        kind ->
-                            COMPATIBLE
-                                .matcher(object.text("apiVersion") + " " + kind.kind())
-                                .matches()));
+        .or(() ->
+            named(object.text("kind"))
+                .filter(kind ->
+                    COMPATIBLE.matcher(object.text("apiVersion") + " " + kind.kind()).matches()));
   }
 
   /** Returns the kind of an empty list of the API, in any version. */
   static Optional<ApiKind> ofEmptyList(Tree type) {
     return stated(type)
-        .or(
-            () ->
-                named(type.text("kind"))
-                    .filter(
-                        kind ->
-                            Stream.of("extensions", kind.resource().group())
-                                .anyMatch(
-                                    group -> type.text("apiVersion").startsWith(group + "/"))));
+        .or(() ->
+            named(type.text("kind"))
+                .filter(kind ->
+                    Stream.of("extensions", kind.resource().group())
+                        .anyMatch(group -> type.text("apiVersion").startsWith(group + "/"))));
   }
 
   /**
@@ -117,11 +109,10 @@ final class SavedKinds {
       return Optional.of(ApiKind.POD);
     }
     return (object.text("kind").isEmpty() ? ofPath(path, 3) : named(object.text("kind")))
-        .filter(
-            kind ->
-                !ImportedKinds.REQUIRED.contains(kind)
-                    && kind.isNamespaced() != object.namespace().isEmpty()
-                    && hasFieldsOf(kind, object));
+        .filter(kind ->
+            !ImportedKinds.REQUIRED.contains(kind)
+                && kind.isNamespaced() != object.namespace().isEmpty()
+                && hasFieldsOf(kind, object));
   }
 
   private static boolean hasFieldsOf(ApiKind kind, Tree object) {

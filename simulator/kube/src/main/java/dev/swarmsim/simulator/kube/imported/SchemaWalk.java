@@ -31,11 +31,10 @@ final class SchemaWalk {
   /** Rewrites an object or a patch, including the template in a controller revision. */
   static Tree rewrite(ApiKind kind, Tree object, Change change) {
     if (kind == ApiKind.CUSTOM) {
-      return object.mapValues(
-          (key, value) ->
-              key.equals("metadata")
-                  ? nested(SchemaTable.type("ObjectMeta"), key, value, change)
-                  : change.unknown(key, value));
+      return object.mapValues((key, value) ->
+          key.equals("metadata")
+              ? nested(SchemaTable.type("ObjectMeta"), key, value, change)
+              : change.unknown(key, value));
     }
     Tree changed = rewrite(kind.type(), object, change);
     return kind == ApiKind.CONTROLLER_REVISION
@@ -58,22 +57,21 @@ final class SchemaWalk {
   }
 
   private static Tree rewrite(SchemaType type, Tree tree, Change change) {
-    return tree.mapValues(
-        (key, value) -> {
-          SchemaField field = type.field(key);
-          if (field == null || !fits(field, value)) {
-            return change.unknown(key, value);
-          }
-          SchemaType inner = field.type();
-          if (inner == null) {
-            return change.apply(type, tree, field, value);
-          }
-          UnaryOperator<Object> each = item -> nested(inner, key, item, change);
-          return switch (field.arity()) {
-            case ONE -> each.apply(value);
-            case LIST -> ((List<?>) value).stream().map(each).toList();
-            case MAP -> ((Tree) value).mapValues((name, item) -> each.apply(item));
-          };
-        });
+    return tree.mapValues((key, value) -> {
+      SchemaField field = type.field(key);
+      if (field == null || !fits(field, value)) {
+        return change.unknown(key, value);
+      }
+      SchemaType inner = field.type();
+      if (inner == null) {
+        return change.apply(type, tree, field, value);
+      }
+      UnaryOperator<Object> each = item -> nested(inner, key, item, change);
+      return switch (field.arity()) {
+        case ONE -> each.apply(value);
+        case LIST -> ((List<?>) value).stream().map(each).toList();
+        case MAP -> ((Tree) value).mapValues((name, item) -> each.apply(item));
+      };
+    });
   }
 }

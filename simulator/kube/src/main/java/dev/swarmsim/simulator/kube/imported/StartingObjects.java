@@ -59,10 +59,9 @@ final class StartingObjects {
             assumed.stream())
         .flatMap(Function.identity())
         .filter(object -> !file.unsavedOwners().contains(object.uid()))
-        .filter(
-            object ->
-                !object.value("kind").equals(ApiKind.BUDGET.kind())
-                    || !file.standIns().liftedBudgets().contains(object.key()))
+        .filter(object ->
+            !object.value("kind").equals(ApiKind.BUDGET.kind())
+                || !file.standIns().liftedBudgets().contains(object.key()))
         .map(object -> adapt(ApiKind.of(object).orElseThrow(), object))
         .toList();
   }
@@ -71,16 +70,14 @@ final class StartingObjects {
     // The garbage collector would delete an object whose owner is only unknown.
     List<Tree> owners =
         read.trees(Owners.PATH).stream()
-            .filter(
-                owner ->
-                    ApiKind.of(owner)
-                        .map(
-                            known ->
-                                !FOREIGN.contains(known)
-                                    && (capture.knows(known, read.namespace())
-                                        || file.hasUid(owner.text("uid"))
-                                        || file.unsavedOwners().contains(owner.text("uid"))))
-                        .orElse(true))
+            .filter(owner ->
+                ApiKind.of(owner)
+                    .map(known ->
+                        !FOREIGN.contains(known)
+                            && (capture.knows(known, read.namespace())
+                                || file.hasUid(owner.text("uid"))
+                                || file.unsavedOwners().contains(owner.text("uid"))))
+                    .orElse(true))
             .toList();
     Tree object = SchemaWalk.rewrite(kind, read.with(Owners.PATH, owners), this::moved);
     for (String finalizer : file.standIns().finalizers()) {

@@ -65,9 +65,8 @@ public final class StartingStore {
     for (ApiKind kind : List.of(ApiKind.NAMESPACE, ApiKind.SERVICE)) {
       objects
           .unsorted(kind)
-          .forEach(
-              one ->
-                  controller.changed(new CacheChange(kind, Tree.EMPTY, one, objects), keys::add));
+          .forEach(one ->
+              controller.changed(new CacheChange(kind, Tree.EMPTY, one, objects), keys::add));
     }
     for (String key : keys) {
       var plan = new SyncPlan(objects, dateNanos, 0, random);

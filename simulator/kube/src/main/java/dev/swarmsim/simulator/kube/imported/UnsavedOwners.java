@@ -35,33 +35,27 @@ public final class UnsavedOwners {
     }
     capture.objects().values().stream()
         .flatMap(List::stream)
-        .forEach(
-            object ->
-                object
-                    .trees(Owners.PATH)
-                    .forEach(
-                        owner ->
-                            ApiKind.of(owner)
-                                .filter(
-                                    kind ->
-                                        WORKLOADS.contains(kind)
-                                            && !savedUids.contains(owner.text("uid"))
-                                            && !capture.knows(kind, object.namespace()))
-                                .ifPresent(
-                                    kind -> {
-                                      uids.add(owner.text("uid"));
-                                      kinds.add(kind);
-                                    })));
+        .forEach(object ->
+            object
+                .trees(Owners.PATH)
+                .forEach(owner ->
+                    ApiKind.of(owner)
+                        .filter(kind ->
+                            WORKLOADS.contains(kind)
+                                && !savedUids.contains(owner.text("uid"))
+                                && !capture.knows(kind, object.namespace()))
+                        .ifPresent(kind -> {
+                          uids.add(owner.text("uid"));
+                          kinds.add(kind);
+                        })));
     // A deployment whose replica sets are unknown would start all its pods a second time.
     Set<String> withSets =
         capture.all(ApiKind.REPLICA_SET).stream()
             .map(set -> Owners.controller(set).text("uid"))
             .collect(Collectors.toSet());
     capture.all(ApiKind.DEPLOYMENT).stream()
-        .filter(
-            one ->
-                !capture.knows(ApiKind.REPLICA_SET, one.namespace())
-                    && !withSets.contains(one.uid()))
+        .filter(one ->
+            !capture.knows(ApiKind.REPLICA_SET, one.namespace()) && !withSets.contains(one.uid()))
         .forEach(one -> uids.add(one.uid()));
   }
 

@@ -69,11 +69,10 @@ public record KubeletConfig(Optional<String> manifests, String server) {
     String kubeconfig =
         files
             .read(KubeadmFiles.KUBELET_CONF)
-            .orElseThrow(
-                () ->
-                    missing(
-                        "failed to run Kubelet: unable to load bootstrap kubeconfig: stat",
-                        KubeadmFiles.DIRECTORY + "/bootstrap-kubelet.conf"));
+            .orElseThrow(() ->
+                missing(
+                    "failed to run Kubelet: unable to load bootstrap kubeconfig: stat",
+                    KubeadmFiles.DIRECTORY + "/bootstrap-kubelet.conf"));
     return new KubeletConfig(
         Optional.of(config.text(STATIC_PODS))
             .filter(text -> !text.isEmpty())

@@ -116,13 +116,12 @@ public final class ManifestDirectory implements Consumer<FileChange> {
   private void readChanged() {
     var events = new LinkedHashMap<>(changed);
     changed.clear();
-    events.forEach(
-        (path, removed) -> {
-          if (removed) {
-            Optional.ofNullable(keys.remove(path)).ifPresent(pods::remove);
-            receiver.accept(pods());
-          }
-        });
+    events.forEach((path, removed) -> {
+      if (removed) {
+        Optional.ofNullable(keys.remove(path)).ifPresent(pods::remove);
+        receiver.accept(pods());
+      }
+    });
     for (String path : events.keySet()) {
       try {
         if (files.read(path).isPresent()) {

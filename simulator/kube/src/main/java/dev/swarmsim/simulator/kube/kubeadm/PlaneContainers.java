@@ -245,21 +245,19 @@ public final class PlaneContainers {
   /** Ends the container of etcd because of a fatal error. */
   public void etcdExits(String error) {
     running(PlaneProgram.ETCD)
-        .ifPresent(
-            container -> {
-              container.log().json(error.startsWith("panic") ? "panic" : "fatal", error);
-              end(container, error.startsWith("panic") ? 2 : 1, error);
-            });
+        .ifPresent(container -> {
+          container.log().json(error.startsWith("panic") ? "panic" : "fatal", error);
+          end(container, error.startsWith("panic") ? 2 : 1, error);
+        });
   }
 
   /** Ends the container of a scheduler or controller manager that has lost its lease. */
   public void leaseLost(PlaneProgram program) {
     running(program)
-        .ifPresent(
-            container -> {
-              container.log().klog('E', "server.go:319", "\"Leaderelection lost\"");
-              end(container, 1, "it could not renew its lease");
-            });
+        .ifPresent(container -> {
+          container.log().klog('E', "server.go:319", "\"Leaderelection lost\"");
+          end(container, 1, "it could not renew its lease");
+        });
   }
 
   /** Ends a container whose program has failed, and logs that unless it repeats. */

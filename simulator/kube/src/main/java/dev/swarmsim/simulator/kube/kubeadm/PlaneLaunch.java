@@ -74,9 +74,8 @@ public final class PlaneLaunch {
     var notes = new ArrayList<String>();
     for (Tree container : pod.trees("spec.containers")) {
       PlaneProgram.inImage(container.text("image"))
-          .ifPresent(
-              program ->
-                  notes.addAll(new PlaneLaunch(files, program, pod, container, "/run").notes()));
+          .ifPresent(program ->
+              notes.addAll(new PlaneLaunch(files, program, pod, container, "/run").notes()));
     }
     return notes;
   }
@@ -164,12 +163,11 @@ public final class PlaneLaunch {
       throw flagError.get();
     }
     SortedMap<String, String> usual = files.manifests().flags(program);
-    flags.forEach(
-        (flag, path) -> {
-          if (!path.isEmpty() && namesFile(flag, usual.getOrDefault(flag, ""))) {
-            checkFile(flag, path, usual.containsKey(flag));
-          }
-        });
+    flags.forEach((flag, path) -> {
+      if (!path.isEmpty() && namesFile(flag, usual.getOrDefault(flag, ""))) {
+        checkFile(flag, path, usual.containsKey(flag));
+      }
+    });
     if (program == PlaneProgram.ETCD) {
       try {
         etcdFlags().check(new EtcdUrls(files.infrastructure()));
@@ -220,12 +218,11 @@ public final class PlaneLaunch {
     boolean isKubeconfig = flag.endsWith("kubeconfig");
     String content =
         fileOf(flag)
-            .orElseThrow(
-                () ->
-                    new Rejected(
-                        "%s %s: no such file or directory"
-                            .formatted(isKubeconfig ? "stat" : "open", path),
-                        false));
+            .orElseThrow(() ->
+                new Rejected(
+                    "%s %s: no such file or directory"
+                        .formatted(isKubeconfig ? "stat" : "open", path),
+                    false));
     try {
       if (isKubeconfig) {
         KubeconfigFile.read(path, content);

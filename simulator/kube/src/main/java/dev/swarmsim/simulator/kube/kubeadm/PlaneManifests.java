@@ -207,12 +207,11 @@ record PlaneManifests(String address) {
     flags
         .with(EtcdFlags.DATA_DIR, directory)
         .values()
-        .forEach(
-            (flag, value) -> {
-              if (!value.equals(defaults.text(flag))) {
-                words.add("--" + flag + (flag.equals(EtcdFlags.FORCE) ? "" : "=" + value));
-              }
-            });
+        .forEach((flag, value) -> {
+          if (!value.equals(defaults.text(flag))) {
+            words.add("--" + flag + (flag.equals(EtcdFlags.FORCE) ? "" : "=" + value));
+          }
+        });
     words.subList(1, words.size()).sort(null);
     Tree edited =
         container

@@ -52,12 +52,10 @@ final class CatchingUpClient implements ApiClient {
     boolean holds =
         Pods.isActive(pod)
             && node.catchingUp(pod.uid())
-                .filter(
-                    was ->
-                        node.isStuck(pod)
-                            || ((timers.monotonicNanos() < deadlineNanos
-                                    || node.isDeferred(pod.uid()))
-                                && isBehind(pod, was)))
+                .filter(was ->
+                    node.isStuck(pod)
+                        || ((timers.monotonicNanos() < deadlineNanos || node.isDeferred(pod.uid()))
+                            && isBehind(pod, was)))
                 .isPresent();
     if (!holds) {
       node.caughtUp(pod.uid());

@@ -78,37 +78,33 @@ final class ContainerLaunches {
         PodLabels.ROLE, launch.role() == PodRuntime.Role.TASK ? PodLabels.TASK : PodLabels.SERVER);
     SimAnnotations.exit(pod, container.text("name"))
         .or(() -> observed)
-        .ifPresent(
-            exit ->
-                spec.putLabels(
-                    PodLabels.EXIT,
-                    exit.code()
-                        + " "
-                        + (exit.afterNanos() == Long.MAX_VALUE ? "never" : exit.afterNanos())));
+        .ifPresent(exit ->
+            spec.putLabels(
+                PodLabels.EXIT,
+                exit.code()
+                    + " "
+                    + (exit.afterNanos() == Long.MAX_VALUE ? "never" : exit.afterNanos())));
     launch.environment().forEach((name, value) -> spec.addEnv(name + "=" + value));
     var binds = new ArrayList<Map<String, Object>>();
     Stream<PodRuntime.VolumeMount> names =
         Stream.of("hosts", "resolv.conf")
-            .filter(
-                file ->
-                    launch.mounts().stream().noneMatch(own -> own.target().equals("/etc/" + file)))
-            .map(
-                file ->
-                    new PodRuntime.VolumeMount(
-                        PodRuntime.directory(pod.uid()) + "/etc/" + file, "/etc/" + file, false));
+            .filter(file ->
+                launch.mounts().stream().noneMatch(own -> own.target().equals("/etc/" + file)))
+            .map(file ->
+                new PodRuntime.VolumeMount(
+                    PodRuntime.directory(pod.uid()) + "/etc/" + file, "/etc/" + file, false));
     Stream.concat(launch.mounts().stream(), names)
-        .forEach(
-            mount -> {
-              spec.addMountsBuilder()
-                  .setType(Mount.Type.BIND)
-                  .setSource(mount.source())
-                  .setTarget(mount.target())
-                  .setReadOnly(mount.readOnly());
-              binds.add(
-                  BIND.with("Source", mount.source())
-                      .with("Target", mount.target())
-                      .with("ReadOnly", mount.readOnly()));
-            });
+        .forEach(mount -> {
+          spec.addMountsBuilder()
+              .setType(Mount.Type.BIND)
+              .setSource(mount.source())
+              .setTarget(mount.target())
+              .setReadOnly(mount.readOnly());
+          binds.add(
+              BIND.with("Source", mount.source())
+                  .with("Target", mount.target())
+                  .with("ReadOnly", mount.readOnly()));
+        });
     long memory = Quantity.parse(container.text("resources.limits.memory")).units();
     task.getSpecBuilder().getLimitsBuilder().setMemoryBytes(memory);
     FrozenFields config =
@@ -204,13 +200,12 @@ final class ContainerLaunches {
       hosts.append("\n# Entries added by HostAliases.\n");
     }
     pod.trees("spec.hostAliases")
-        .forEach(
-            alias ->
-                hosts
-                    .append(alias.text("ip"))
-                    .append('\t')
-                    .append(String.join("\t", alias.texts("hostnames")))
-                    .append('\n'));
+        .forEach(alias ->
+            hosts
+                .append(alias.text("ip"))
+                .append('\t')
+                .append(String.join("\t", alias.texts("hostnames")))
+                .append('\n'));
     String resolver =
         PodTraffic.usesClusterNames(pod)
             ? "search "

@@ -79,30 +79,26 @@ record ContainerProbes(PodHost host, Timers timers) {
 
   private boolean isStarting(Container own, Tree handler) {
     return host.imported()
-        .flatMap(
-            node ->
-                host.sandbox(PodHost.label(own, PodHost.POD_UID))
-                    .filter(
-                        sandbox ->
-                            node.isStarting(
-                                sandbox.pod(),
-                                PodHost.label(own, ContainerLaunches.CONTAINER_NAME),
-                                handler,
-                                host.nowNanos() - own.startedAtNanos())))
+        .flatMap(node ->
+            host.sandbox(PodHost.label(own, PodHost.POD_UID))
+                .filter(sandbox ->
+                    node.isStarting(
+                        sandbox.pod(),
+                        PodHost.label(own, ContainerLaunches.CONTAINER_NAME),
+                        handler,
+                        host.nowNanos() - own.startedAtNanos())))
         .isPresent();
   }
 
   private Optional<PodRuntime.Health> observed(Container own, Tree handler) {
     return host.imported()
-        .flatMap(
-            node ->
-                host.sandbox(PodHost.label(own, PodHost.POD_UID))
-                    .flatMap(
-                        sandbox ->
-                            node.health(
-                                sandbox.pod(),
-                                PodHost.label(own, ContainerLaunches.CONTAINER_NAME),
-                                handler)));
+        .flatMap(node ->
+            host.sandbox(PodHost.label(own, PodHost.POD_UID))
+                .flatMap(sandbox ->
+                    node.health(
+                        sandbox.pod(),
+                        PodHost.label(own, ContainerLaunches.CONTAINER_NAME),
+                        handler)));
   }
 
   /**

@@ -93,27 +93,26 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
             .map(operation)
             .orElseGet(() -> CompletableFuture.failedFuture(new EngineLostException(host.name())));
     CompletableFuture<?> unused =
-        result.whenComplete(
-            (value, failure) -> {
-              Throwable cause =
-                  failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
-              if (cause == null
-                  || cause instanceof EngineException
-                  || cause instanceof EngineLostException) {
-                timers.after(
-                    0,
-                    () ->
-                        done.accept(
-                            value,
-                            cause == null
-                                ? ""
-                                : cause instanceof EngineLostException
-                                    ? NO_ENGINE
-                                    : cause.getMessage()));
-              } else {
-                infrastructure.fail(cause);
-              }
-            });
+        result.whenComplete((value, failure) -> {
+          Throwable cause =
+              failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
+          if (cause == null
+              || cause instanceof EngineException
+              || cause instanceof EngineLostException) {
+            timers.after(
+                0,
+                () ->
+                    done.accept(
+                        value,
+                        cause == null
+                            ? ""
+                            : cause instanceof EngineLostException
+                                ? NO_ENGINE
+                                : cause.getMessage()));
+          } else {
+            infrastructure.fail(cause);
+          }
+        });
   }
 
   @Override
@@ -172,15 +171,13 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
     boolean deferred =
         Pods.isActive(pod)
             && host.imported()
-                .filter(
-                    node ->
-                        node.isDeferred(pod.uid())
-                            && node.address(pod.uid())
-                                .filter(
-                                    old ->
-                                        !host.network().isTakenOn(host, old)
-                                            || pod.flag("spec.hostNetwork"))
-                                .isPresent())
+                .filter(node ->
+                    node.isDeferred(pod.uid())
+                        && node.address(pod.uid())
+                            .filter(old ->
+                                !host.network().isTakenOn(host, old)
+                                    || pod.flag("spec.hostNetwork"))
+                            .isPresent())
                 .isPresent();
     if (deferred) {
       var unused = host.connect(pod, "", infrastructure.nowNanos());
@@ -216,11 +213,10 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
       CompletableFuture<?> unused =
           own.lifecycle()
               .nextEnd()
-              .thenRun(
-                  () -> {
-                    watched.remove(container.id());
-                    timers.after(0, () -> onExit.accept(uid));
-                  });
+              .thenRun(() -> {
+                watched.remove(container.id());
+                timers.after(0, () -> onExit.accept(uid));
+              });
     }
     boolean ran = container.startedAtNanos() > 0;
     String reason =
@@ -303,10 +299,9 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
         .images()
         .find(name, process.nowNanos())
         .map(ImageStore.StoredImage::image)
-        .filter(
-            image ->
-                !image.config().process().getUser().isEmpty()
-                    || image.origin().map(DockerRuntime::hasKnownUser).orElse(true))
+        .filter(image ->
+            !image.config().process().getUser().isEmpty()
+                || image.origin().map(DockerRuntime::hasKnownUser).orElse(true))
         .map(image -> image.config().process().getUser());
   }
 
@@ -423,12 +418,10 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
     host.containers()
         .standalone()
         .of(id)
-        .ifPresent(
-            one ->
-                host.containerIds()
-                    .getOrDefault(
-                        PodHost.label(one.container(), PodHost.POD_UID), new ArrayList<>())
-                    .remove(id));
+        .ifPresent(one ->
+            host.containerIds()
+                .getOrDefault(PodHost.label(one.container(), PodHost.POD_UID), new ArrayList<>())
+                .remove(id));
     host.reportChange();
     call(
         docker -> docker.lifecycle().remove(id, true, true),
@@ -483,12 +476,11 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
 
   private void write(String directory, SortedMap<String, String> files) {
     var old = new TreeMap<>(host.files().snapshot(directory));
-    files.forEach(
-        (name, content) -> {
-          if (!content.equals(old.remove(directory + "/" + name))) {
-            change(FileChange.Kind.WRITE, directory + "/" + name, content);
-          }
-        });
+    files.forEach((name, content) -> {
+      if (!content.equals(old.remove(directory + "/" + name))) {
+        change(FileChange.Kind.WRITE, directory + "/" + name, content);
+      }
+    });
     old.keySet().stream()
         .filter(path -> !path.endsWith("/"))
         .forEach(path -> change(FileChange.Kind.DELETE, path, ""));

@@ -73,20 +73,17 @@ public final class ImportedNode {
   /** Defers the start of each pod that would only keep running. */
   public void deferHealthyPods() {
     pods.values().stream()
-        .filter(
-            pod ->
-                Pods.isActive(pod)
-                    && Pods.isReady(pod)
-                    && pod.text("spec.restartPolicy").equals("Always")
-                    && !pod.has("spec.activeDeadlineSeconds")
-                    && Pods.lastingContainers(pod)
-                        .allMatch(
-                            container ->
-                                ObservedPrograms.status(pod, container.text("name"))
-                                    .has("state.running"))
-                    && !programs.keepsFailing(pod)
-                    && pod.annotations().keys().stream()
-                        .noneMatch(key -> key.startsWith("swarmsim.dev/")))
+        .filter(pod ->
+            Pods.isActive(pod)
+                && Pods.isReady(pod)
+                && pod.text("spec.restartPolicy").equals("Always")
+                && !pod.has("spec.activeDeadlineSeconds")
+                && Pods.lastingContainers(pod)
+                    .allMatch(container ->
+                        ObservedPrograms.status(pod, container.text("name")).has("state.running"))
+                && !programs.keepsFailing(pod)
+                && pod.annotations().keys().stream()
+                    .noneMatch(key -> key.startsWith("swarmsim.dev/")))
         .forEach(pod -> deferred.add(pod.uid()));
   }
 
@@ -224,21 +221,17 @@ public final class ImportedNode {
    */
   Stream<String> continuations(PodHost host, String importedId) {
     return pods.values().stream()
-        .flatMap(
-            pod ->
-                ObservedPrograms.statuses(pod).stream()
-                    .filter(
-                        status ->
-                            status.has("state.running")
-                                && status.text("containerID").endsWith("/" + importedId))
-                    .flatMap(
-                        status ->
-                            host.containersOf(pod.uid())
-                                .map(StandaloneContainer::container)
-                                .filter(
-                                    one ->
-                                        PodHost.label(one, ContainerLaunches.CONTAINER_NAME)
-                                            .equals(status.text("name")))))
+        .flatMap(pod ->
+            ObservedPrograms.statuses(pod).stream()
+                .filter(status ->
+                    status.has("state.running")
+                        && status.text("containerID").endsWith("/" + importedId))
+                .flatMap(status ->
+                    host.containersOf(pod.uid())
+                        .map(StandaloneContainer::container)
+                        .filter(one ->
+                            PodHost.label(one, ContainerLaunches.CONTAINER_NAME)
+                                .equals(status.text("name")))))
         .map(Container::id);
   }
 
@@ -270,15 +263,14 @@ public final class ImportedNode {
   /** Returns whether each container runs again that ran at the import, or has ended since. */
   public boolean hasStarted(PodHost host) {
     return catchingUp.stream()
-        .allMatch(
-            uid ->
-                isDeferred(uid)
-                    || host.containersOf(uid)
-                            .filter(one -> one.container().startedAtNanos() > 0)
-                            .count()
-                        >= ObservedPrograms.statuses(pods.get(uid)).stream()
-                            .filter(status -> status.has("state.running"))
-                            .count());
+        .allMatch(uid ->
+            isDeferred(uid)
+                || host.containersOf(uid)
+                        .filter(one -> one.container().startedAtNanos() > 0)
+                        .count()
+                    >= ObservedPrograms.statuses(pods.get(uid)).stream()
+                        .filter(status -> status.has("state.running"))
+                        .count());
   }
 
   /** Returns the address that a pod had, if it is to get that again. */
@@ -304,12 +296,9 @@ public final class ImportedNode {
       if (own.size() < 2) {
         past(container, status, own).ifPresent(all::add);
       }
-      own.forEach(
-          run ->
-              all.add(
-                  continues(status, run)
-                      ? since(run, status.text("state.running.startedAt"))
-                      : run));
+      own.forEach(run ->
+          all.add(
+              continues(status, run) ? since(run, status.text("state.running.startedAt")) : run));
     }
     return all;
   }
@@ -448,12 +437,11 @@ public final class ImportedNode {
         && probe.text("kind").matches("startup|readiness")
         && programs
             .startNanos(pod, Tree.of("name", name))
-            .filter(
-                nanos ->
-                    ageNanos
-                        < Math.min(nanos, patienceNanos(probe))
-                            - Times.seconds(probe.number("periodSeconds")) / 2
-                            - Times.SECOND)
+            .filter(nanos ->
+                ageNanos
+                    < Math.min(nanos, patienceNanos(probe))
+                        - Times.seconds(probe.number("periodSeconds")) / 2
+                        - Times.SECOND)
             .isPresent();
   }
 

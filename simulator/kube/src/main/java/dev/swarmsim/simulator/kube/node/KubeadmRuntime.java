@@ -172,11 +172,10 @@ final class KubeadmRuntime extends DockerRuntime {
         plane
             .health()
             .listener(action.count("port"))
-            .filter(
-                one ->
-                    loopback
-                        || (one.program() == PlaneProgram.API_SERVER
-                            && address.equals(host.machine().plan().ip())));
+            .filter(one ->
+                loopback
+                    || (one.program() == PlaneProgram.API_SERVER
+                        && address.equals(host.machine().plan().ip())));
     if (server.isEmpty()) {
       return Optional.of(request + "dial tcp " + target + ": connect: connection refused");
     } else if (scheme.isEmpty()) {

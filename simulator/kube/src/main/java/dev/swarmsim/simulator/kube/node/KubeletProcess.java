@@ -77,11 +77,10 @@ public final class KubeletProcess implements MessagePort.Receiver {
     kubeadm.ifPresent(own -> client.onFailure(own.onFailure()));
     kubeadm
         .flatMap(Kubeadm::refused)
-        .ifPresent(
-            refused -> {
-              client.backOffWatches(infrastructure.randomNow("kubelet-watches", host.name()));
-              client.refusedWhile(refused);
-            });
+        .ifPresent(refused -> {
+          client.backOffWatches(infrastructure.randomNow("kubelet-watches", host.name()));
+          client.refusedWhile(refused);
+        });
     this.streams = new KubeletStreams(host, port, process, timers, engine, tools);
     this.kubelet =
         new Kubelet(
@@ -97,10 +96,9 @@ public final class KubeletProcess implements MessagePort.Receiver {
                 : new DockerRuntime(infrastructure, host, process, timers, engine),
             host.routes());
     this.manifests =
-        kubeadm.flatMap(
-            own ->
-                own.manifests()
-                    .map(path -> new ManifestDirectory(own.files(), path, timers, own.journal())));
+        kubeadm.flatMap(own ->
+            own.manifests()
+                .map(path -> new ManifestDirectory(own.files(), path, timers, own.journal())));
     if (kubeadm.isPresent()) {
       var receiver =
           kubelet.runStaticPods(manifests.map(ManifestDirectory::pods).orElse(List.of()));

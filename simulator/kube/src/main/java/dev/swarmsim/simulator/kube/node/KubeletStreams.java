@@ -177,18 +177,15 @@ final class KubeletStreams {
             tools
                 .orElseThrow()
                 .exec(host.name(), container, options.texts("command"))
-                .whenComplete(
-                    (result, failure) -> {
-                      if (failure != null) {
-                        end(
-                            0,
-                            Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
-                      } else {
-                        printed(result.stdout(), false);
-                        printed(result.stderr(), true);
-                        ended(result.exitCode());
-                      }
-                    });
+                .whenComplete((result, failure) -> {
+                  if (failure != null) {
+                    end(0, Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+                  } else {
+                    printed(result.stdout(), false);
+                    printed(result.stderr(), true);
+                    ended(result.exitCode());
+                  }
+                });
       }
     }
 
@@ -213,14 +210,13 @@ final class KubeletStreams {
                 headers,
                 ByteString.copyFrom(options.text("body"), StandardCharsets.ISO_8859_1));
         Optional<HttpReply> reply = ContainerServers.respond(open, call);
-        reply.ifPresent(
-            found ->
-                printed(
-                    found.head()
-                        + (call.method().equals("HEAD")
-                            ? ""
-                            : found.body().toString(StandardCharsets.ISO_8859_1)),
-                    false));
+        reply.ifPresent(found ->
+            printed(
+                found.head()
+                    + (call.method().equals("HEAD")
+                        ? ""
+                        : found.body().toString(StandardCharsets.ISO_8859_1)),
+                false));
         end(
             0,
             reply.isPresent()
@@ -244,25 +240,21 @@ final class KubeletStreams {
       CompletableFuture<?> unused =
           execs
               .create(containerId, plan)
-              .thenCompose(
-                  id ->
-                      execs
-                          .start(id, this)
-                          .thenRun(
-                              () -> {
-                                input =
-                                    text ->
-                                        text.ifPresentOrElse(
-                                            typed -> execs.type(id, typed),
-                                            () -> execs.endInput(id));
-                                printed("", false);
-                                early.forEach(this::type);
-                              }))
-              .exceptionally(
-                  failure -> {
-                    end(0, Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
-                    return null;
-                  });
+              .thenCompose(id ->
+                  execs
+                      .start(id, this)
+                      .thenRun(() -> {
+                        input =
+                            text ->
+                                text.ifPresentOrElse(
+                                    typed -> execs.type(id, typed), () -> execs.endInput(id));
+                        printed("", false);
+                        early.forEach(this::type);
+                      }))
+              .exceptionally(failure -> {
+                end(0, Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+                return null;
+              });
     }
 
     private void sendLog(LogMark sent, boolean first) {
@@ -291,12 +283,11 @@ final class KubeletStreams {
 
     @Override
     public void printed(String text, boolean error) {
-      process.run(
-          () -> {
-            if (sessions.containsKey(key())) {
-              port.send(server, new KubeMessage.StreamOutput(request.id(), error ? 2 : 1, text));
-            }
-          });
+      process.run(() -> {
+        if (sessions.containsKey(key())) {
+          port.send(server, new KubeMessage.StreamOutput(request.id(), error ? 2 : 1, text));
+        }
+      });
     }
 
     @Override
@@ -310,12 +301,11 @@ final class KubeletStreams {
     }
 
     private void end(int exitCode, String error) {
-      process.run(
-          () -> {
-            if (sessions.remove(key()) != null) {
-              port.send(server, new KubeMessage.StreamEnd(request.id(), exitCode, error));
-            }
-          });
+      process.run(() -> {
+        if (sessions.remove(key()) != null) {
+          port.send(server, new KubeMessage.StreamEnd(request.id(), exitCode, error));
+        }
+      });
     }
   }
 }

@@ -152,11 +152,10 @@ public final class PlainEngine extends LocalEngine {
 
     @Override
     public void run(Runnable work) {
-      process.run(
-          () -> {
-            host.wakeProbes();
-            work.run();
-          });
+      process.run(() -> {
+        host.wakeProbes();
+        work.run();
+      });
     }
 
     @Override

@@ -267,10 +267,9 @@ public final class PodHost {
   /** Returns the kernel's reason, if a pod's container last ended because the machine was full. */
   public Optional<SharedMemory.Kill> lastMemoryKill(String uid, String container) {
     return containersOf(uid)
-        .filter(
-            one ->
-                !one.container().state().alive()
-                    && label(one.container(), ContainerLaunches.CONTAINER_NAME).equals(container))
+        .filter(one ->
+            !one.container().state().alive()
+                && label(one.container(), ContainerLaunches.CONTAINER_NAME).equals(container))
         .reduce((earlier, later) -> later)
         .flatMap(one -> one.lifecycle().memoryKill());
   }

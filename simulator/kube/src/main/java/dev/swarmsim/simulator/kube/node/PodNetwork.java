@@ -166,22 +166,20 @@ public final class PodNetwork {
   private Optional<PodHost> reachable(PodHost from, String address) {
     return machine(address)
         .or(() -> Optional.ofNullable(pods.get(address)).map(PodHost.Sandbox::host))
-        .filter(
-            to ->
-                to.machine().powered()
-                    && (to.equals(from)
-                        || (!infrastructure.network().blocked(from.name(), to.name())
-                            && !infrastructure.network().blocked(to.name(), from.name()))));
+        .filter(to ->
+            to.machine().powered()
+                && (to.equals(from)
+                    || (!infrastructure.network().blocked(from.name(), to.name())
+                        && !infrastructure.network().blocked(to.name(), from.name()))));
   }
 
   /** Returns the machine that responds to a ping with so many bytes of data. */
   Optional<PodHost> ping(PodHost from, String address, int dataBytes) {
     return reachable(from, address)
-        .filter(
-            to ->
-                !pods.containsKey(address)
-                    || (PacketFilters.passes(tunnelFirewall(from, to), true)
-                        && fits(from, to, dataBytes + PacketFilters.PING_HEADER_BYTES)));
+        .filter(to ->
+            !pods.containsKey(address)
+                || (PacketFilters.passes(tunnelFirewall(from, to), true)
+                    && fits(from, to, dataBytes + PacketFilters.PING_HEADER_BYTES)));
   }
 
   private Optional<PacketRule> tunnelFirewall(PodHost one, PodHost other) {
@@ -278,12 +276,9 @@ public final class PodNetwork {
         ? Optional.empty()
         : filters
             .firewall(PacketFilters.OUTSIDE, host.name(), port)
-            .or(
-                () ->
-                    filters.firewall(
-                        PacketFilters.OUTSIDE,
-                        host.name(),
-                        host.routes().nodePort(port).orElse(port)));
+            .or(() ->
+                filters.firewall(
+                    PacketFilters.OUTSIDE, host.name(), host.routes().nodePort(port).orElse(port)));
   }
 
   /** Returns whether a node has something for visitors at a port; see {@link #fromOutside}. */
@@ -349,10 +344,9 @@ public final class PodNetwork {
   static Route toPod(PodHost.Sandbox sandbox, int port) {
     List<String> declaring =
         Pods.allContainers(sandbox.pod()).stream()
-            .filter(
-                one ->
-                    one.trees("ports").stream()
-                        .anyMatch(declared -> declared.number("containerPort") == port))
+            .filter(one ->
+                one.trees("ports").stream()
+                    .anyMatch(declared -> declared.number("containerPort") == port))
             .map(one -> one.text("name"))
             .toList();
     Predicate<StandaloneContainer> declares =
@@ -360,11 +354,10 @@ public final class PodNetwork {
     return sandbox
         .host()
         .containersOf(sandbox.pod().uid())
-        .filter(
-            one ->
-                one.container().state().alive()
-                    && one.lifecycle().runsServer()
-                    && (declares.test(one) || one.lifecycle().program().mayListenOn(port)))
+        .filter(one ->
+            one.container().state().alive()
+                && one.lifecycle().runsServer()
+                && (declares.test(one) || one.lifecycle().program().mayListenOn(port)))
         .min(Comparator.comparing(one -> !declares.test(one)))
         .<Route>map(one -> new Route.Open(one.lifecycle(), sandbox.host().name(), port))
         .orElseGet(Route.Closed::new);
@@ -377,24 +370,20 @@ public final class PodNetwork {
   private static Route toNode(PodHost host, int port) {
     Stream<Route> ofPods =
         host.sandboxes().stream()
-            .flatMap(
-                sandbox ->
-                    sandbox.pod().flag("spec.hostNetwork")
-                        ? Stream.of(toPod(sandbox, port))
-                        : PodHostPort.of(sandbox.pod()).stream()
-                            .filter(one -> one.number() == port)
-                            .map(one -> toPod(sandbox, one.containerPort())));
+            .flatMap(sandbox ->
+                sandbox.pod().flag("spec.hostNetwork")
+                    ? Stream.of(toPod(sandbox, port))
+                    : PodHostPort.of(sandbox.pod()).stream()
+                        .filter(one -> one.number() == port)
+                        .map(one -> toPod(sandbox, one.containerPort())));
     Stream<Route> published =
         host.containers().standalone().all().stream()
             .filter(one -> one.container().state().alive())
-            .flatMap(
-                one ->
-                    one.container().hostPorts().stream()
-                        .filter(binding -> binding.getPublishedPort() == port)
-                        .map(
-                            binding ->
-                                new Route.Open(
-                                    one.lifecycle(), host.name(), binding.getTargetPort())));
+            .flatMap(one ->
+                one.container().hostPorts().stream()
+                    .filter(binding -> binding.getPublishedPort() == port)
+                    .map(binding ->
+                        new Route.Open(one.lifecycle(), host.name(), binding.getTargetPort())));
     return Stream.concat(ofPods, published)
         .filter(Route.Open.class::isInstance)
         .findFirst()

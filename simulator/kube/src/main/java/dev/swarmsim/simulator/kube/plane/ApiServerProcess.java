@@ -345,20 +345,19 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
       case KubeMessage.Changes(var changes) ->
           changes.stream()
               .filter(change -> change.revision() > server.cache().revision())
-              .forEach(
-                  change -> {
-                    infrastructure
-                        .trace()
-                        .record(infrastructure.nowNanos(), name, change.key(), change.revision());
-                    events.publish(history, listener -> listener.caching(name, revision(), change));
-                    int used = server.cache().rareKindsInUse().size();
-                    server.changed(change);
-                    if (server.cache().rareKindsInUse().size() > used) {
-                      watches.entrySet().stream()
-                          .filter(client -> !client.getValue().isEmpty())
-                          .forEach(client -> reportKindsInUse(client.getKey()));
-                    }
-                  });
+              .forEach(change -> {
+                infrastructure
+                    .trace()
+                    .record(infrastructure.nowNanos(), name, change.key(), change.revision());
+                events.publish(history, listener -> listener.caching(name, revision(), change));
+                int used = server.cache().rareKindsInUse().size();
+                server.changed(change);
+                if (server.cache().rareKindsInUse().size() > used) {
+                  watches.entrySet().stream()
+                      .filter(client -> !client.getValue().isEmpty())
+                      .forEach(client -> reportKindsInUse(client.getKey()));
+                }
+              });
       case KubeMessage.StoreReply(long id, var ending, long revision) ->
           Optional.ofNullable(pending.remove(id))
               .ifPresent(request -> request.callback().ended(ending, revision));
@@ -383,9 +382,8 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
       infrastructure.addFinding(
           "the API server on %s has not noticed %s: its lists and watches keep what was given up, and miss all changes up to revision %d; restart it"
               .formatted(name, history.origin(), revision()));
-      watches.forEach(
-          (client, open) ->
-              open.keySet().forEach(id -> port.send(client, new KubeMessage.Waiting(id))));
+      watches.forEach((client, open) ->
+          open.keySet().forEach(id -> port.send(client, new KubeMessage.Waiting(id))));
     }
     server.loadUnnoticed(revision, contents.entries(), contents.unwatched().get());
   }
@@ -532,11 +530,10 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
       timers.routine().after(RESUBSCRIBE_NANOS, this::subscribe);
     }
     Optional.ofNullable(watches.get(peer))
-        .ifPresent(
-            open -> {
-              open.values().forEach(Runnable::run);
-              open.clear();
-            });
+        .ifPresent(open -> {
+          open.values().forEach(Runnable::run);
+          open.clear();
+        });
 
     streams.lost(peer);
   }

@@ -268,20 +268,19 @@ public final class KubeCluster implements SimCluster {
   public Predicate<String> trackWorkloads() {
     var existed = new TreeSet<String>();
     setup.scenario().cluster().imported().ifPresent(file -> existed.addAll(file.serviceNames()));
-    onCommit(
-        change -> {
-          if (change.before().isEmpty()
-              && (change.kind() == ApiKind.POD || change.after().has("spec.template"))) {
-            existed.add(change.after().name());
-            existed.add(change.after().namespace() + "/" + change.after().name());
-          }
-          if (change.kind() == ApiKind.SERVICE) {
-            change
-                .after()
-                .trees("spec.ports")
-                .forEach(port -> existed.add(ConditionSubjects.portName(port.number("nodePort"))));
-          }
-        });
+    onCommit(change -> {
+      if (change.before().isEmpty()
+          && (change.kind() == ApiKind.POD || change.after().has("spec.template"))) {
+        existed.add(change.after().name());
+        existed.add(change.after().namespace() + "/" + change.after().name());
+      }
+      if (change.kind() == ApiKind.SERVICE) {
+        change
+            .after()
+            .trees("spec.ports")
+            .forEach(port -> existed.add(ConditionSubjects.portName(port.number("nodePort"))));
+      }
+    });
     return existed::contains;
   }
 

@@ -49,9 +49,8 @@ record KubeContainers(KubeSoftware cluster) implements ClusterContainers {
         cluster.pods(from).stream()
             .filter(one -> one.host().name().equals(node))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException("no pod of %s runs on %s".formatted(from, node)));
+            .orElseThrow(() ->
+                new IllegalArgumentException("no pod of %s runs on %s".formatted(from, node)));
     return pod.host().routes().lookUp(name, pod.pod().namespace());
   }
 

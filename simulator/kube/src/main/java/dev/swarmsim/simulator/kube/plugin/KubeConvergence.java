@@ -89,19 +89,17 @@ final class KubeConvergence implements LivenessGoal {
     cluster
         .node(node)
         .apiServer()
-        .ifPresent(
-            process -> {
-              writing.add(node);
-              process.serve(
-                  server ->
-                      server.handle(
-                          request,
-                          result -> {
-                            writing.remove(node);
-                            if (result.succeeded()) {
-                              written.add(node);
-                            }
-                          }));
-            });
+        .ifPresent(process -> {
+          writing.add(node);
+          process.serve(server ->
+              server.handle(
+                  request,
+                  result -> {
+                    writing.remove(node);
+                    if (result.succeeded()) {
+                      written.add(node);
+                    }
+                  }));
+        });
   }
 }

@@ -80,10 +80,9 @@ final class KubeLogLines {
         ? List.of()
         : describe
             .apply(change.after())
-            .filter(
-                text ->
-                    change.before().isEmpty()
-                        || !describe.apply(change.before()).equals(Optional.of(text)))
+            .filter(text ->
+                change.before().isEmpty()
+                    || !describe.apply(change.before()).equals(Optional.of(text)))
             .map(text -> new RunLogLine(change.timeNanos(), kind, node, text))
             .stream()
             .toList();

@@ -106,19 +106,18 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
   public List<String> describeNodes() {
     Optional<String> leader = software.facts().leader();
     return names().stream()
-        .map(
-            name ->
-                "%-6s %-13s %-5s %s"
-                    .formatted(
-                        name,
-                        role(name),
-                        software.infrastructure().machine(name).up() ? "up" : "down",
-                        Stream.concat(
-                                leader.filter(name::equals).map(unused -> KubeNode.ETCD).stream(),
-                                software.node(name).leading().stream())
-                            .map(program -> program + " leader")
-                            .collect(Collectors.joining(", ")))
-                    .stripTrailing())
+        .map(name ->
+            "%-6s %-13s %-5s %s"
+                .formatted(
+                    name,
+                    role(name),
+                    software.infrastructure().machine(name).up() ? "up" : "down",
+                    Stream.concat(
+                            leader.filter(name::equals).map(unused -> KubeNode.ETCD).stream(),
+                            software.node(name).leading().stream())
+                        .map(program -> program + " leader")
+                        .collect(Collectors.joining(", ")))
+                .stripTrailing())
         .toList();
   }
 
@@ -136,27 +135,24 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
     int count = Math.min(max, routes.size());
     return IntStream.range(0, count)
         .map(i -> (cursor + i * routes.size() / count) % routes.size())
-        .mapToObj(
-            i -> {
-              if (routes.get(i) instanceof Route.Open open) {
-                return new VisitorPath(
-                    open.node(),
-                    PodNetwork.podName(open.container().container().orElseThrow()),
-                    "");
-              } else if (routes.get(i) instanceof Route.Silent(var why)
-                  && software.network().visitorFirewall(host, port).isPresent()) {
-                return new VisitorPath("", "", why);
-              } else if (backends.isEmpty()) {
-                return new VisitorPath("", "", "the service has no ready endpoint");
-              }
-              String address = backends.get(i).address();
-              return new VisitorPath(
-                  nodeOf(address),
-                  "",
-                  routes.get(i) instanceof Route.Silent(var why)
-                      ? why
-                      : "nothing listens at " + address + ":" + backends.get(i).port());
-            })
+        .mapToObj(i -> {
+          if (routes.get(i) instanceof Route.Open open) {
+            return new VisitorPath(
+                open.node(), PodNetwork.podName(open.container().container().orElseThrow()), "");
+          } else if (routes.get(i) instanceof Route.Silent(var why)
+              && software.network().visitorFirewall(host, port).isPresent()) {
+            return new VisitorPath("", "", why);
+          } else if (backends.isEmpty()) {
+            return new VisitorPath("", "", "the service has no ready endpoint");
+          }
+          String address = backends.get(i).address();
+          return new VisitorPath(
+              nodeOf(address),
+              "",
+              routes.get(i) instanceof Route.Silent(var why)
+                  ? why
+                  : "nothing listens at " + address + ":" + backends.get(i).port());
+        })
         .toList();
   }
 

@@ -27,11 +27,10 @@ record PodStates(MemberObjects objects) {
     Map<String, Integer> running = running();
     List<Workload> workloads =
         KubeWorkloads.KINDS.stream()
-            .flatMap(
-                kind ->
-                    objects.all(kind).stream()
-                        .filter(object -> KubeWorkloads.isWorkload(kind, object))
-                        .map(object -> new Workload(kind, object)))
+            .flatMap(kind ->
+                objects.all(kind).stream()
+                    .filter(object -> KubeWorkloads.isWorkload(kind, object))
+                    .map(object -> new Workload(kind, object)))
             .toList();
     List<Tree> pods = objects.all(ApiKind.POD);
     return new StoredState(

@@ -32,10 +32,9 @@ final class EtcdCopies {
       if (cluster.hasStaticPods()) {
         for (StoredDatabase file : cluster.etcd().copiesIn(node.host().files().store())) {
           if (all.stream()
-              .noneMatch(
-                  one ->
-                      one.machine().equals(name)
-                          && file.path().equals(one.place() + EtcdFiles.DATABASE))) {
+              .noneMatch(one ->
+                  one.machine().equals(name)
+                      && file.path().equals(one.place() + EtcdFiles.DATABASE))) {
             add(DataCopy.Kind.FILE, name, file);
           }
         }

@@ -112,10 +112,9 @@ final class EtcdGuide implements RepairGuide {
             .inUse(machine)
             .map(copy -> cluster.etcd().group(copy.version().group()))
             .filter(other -> other != kept && other.clusterId() == kept.clusterId())
-            .filter(
-                other ->
-                    kept.table().voters().stream()
-                        .anyMatch(voter -> other.table().removed().contains(voter.id())))
+            .filter(other ->
+                kept.table().voters().stream()
+                    .anyMatch(voter -> other.table().removed().contains(voter.id())))
             .isPresent();
   }
 
@@ -123,13 +122,12 @@ final class EtcdGuide implements RepairGuide {
   public List<RepairStep> beforeContact(Quorum group) {
     return cluster.infrastructure().names().stream()
         .filter(name -> wouldRemove(name, group) && isOn(name))
-        .map(
-            name ->
-                new RepairStep(
-                    RepairStep.Kind.MEMBERSHIP,
-                    "give up the forced cluster on " + name,
-                    name,
-                    EtcdRebuild.resetLines(cluster, name)))
+        .map(name ->
+            new RepairStep(
+                RepairStep.Kind.MEMBERSHIP,
+                "give up the forced cluster on " + name,
+                name,
+                EtcdRebuild.resetLines(cluster, name)))
         .toList();
   }
 
@@ -158,17 +156,15 @@ final class EtcdGuide implements RepairGuide {
     List<StaleCache> stale = StaleCache.all(cluster);
     // A restarted API server would reconnect its clients, which keep their outdated caches.
     if (stale.stream()
-        .anyMatch(
-            one ->
-                group.reach().contains(one.machine()) || !cluster.node(one.machine()).hasEtcd())) {
+        .anyMatch(one ->
+            group.reach().contains(one.machine()) || !cluster.node(one.machine()).hasEtcd())) {
       group.reach().stream()
           .filter(cluster.controlPlanes()::contains)
-          .forEach(
-              name ->
-                  steps.add(
-                      RepairStep.mild(
-                          "empty the outdated caches on %s",
-                          name, new EtcdCommands(cluster, name).restartCaches())));
+          .forEach(name ->
+              steps.add(
+                  RepairStep.mild(
+                      "empty the outdated caches on %s",
+                      name, new EtcdCommands(cluster, name).restartCaches())));
       List<String> kubelets =
           cluster.nodes().stream()
               .filter(node -> node.isLive(KubeNode.KUBELET))

@@ -108,10 +108,9 @@ public final class ManifestFaults {
     for (PlaneProgram program : PlaneProgram.values()) {
       List<String> paths =
           pods.keySet().stream()
-              .filter(
-                  path ->
-                      pods.get(path).name().equals(program.command() + "-" + machine)
-                          || StaticPodFile.runs(pods.get(path), program))
+              .filter(path ->
+                  pods.get(path).name().equals(program.command() + "-" + machine)
+                      || StaticPodFile.runs(pods.get(path), program))
               .toList();
       Optional<String> error = Optional.ofNullable(unusable.get(program.manifest()));
       if (!paths.isEmpty()) {
@@ -123,9 +122,8 @@ public final class ManifestFaults {
         add(missing(program), "put %s back".formatted(fileName(program)), install(program));
       }
     }
-    unusable.forEach(
-        (path, error) ->
-            add(cannotUse(path, error), "move " + path + " away", List.of(moveAway(path))));
+    unusable.forEach((path, error) ->
+        add(cannotUse(path, error), "move " + path + " away", List.of(moveAway(path))));
   }
 
   private static String fileName(PlaneProgram program) {
@@ -194,18 +192,16 @@ public final class ManifestFaults {
     PlaneContainers containers = own.containers();
     return new StaticPodFile(files, program, pod)
         .fault()
-        .or(
-            () ->
-                containers
-                    .newest(program)
-                    .filter(one -> one.pod().uid().equals(pod.uid()))
-                    .flatMap(containers.health()::faultOf))
-        .or(
-            () ->
-                cluster
-                    .objects()
-                    .find(ApiKind.NODE, "", machine)
-                    .flatMap(node -> StaticManifest.shortage(node, pod)));
+        .or(() ->
+            containers
+                .newest(program)
+                .filter(one -> one.pod().uid().equals(pod.uid()))
+                .flatMap(containers.health()::faultOf))
+        .or(() ->
+            cluster
+                .objects()
+                .find(ApiKind.NODE, "", machine)
+                .flatMap(node -> StaticManifest.shortage(node, pod)));
   }
 
   private void replace(PlaneProgram program, String path, Conclusion conclusion) {

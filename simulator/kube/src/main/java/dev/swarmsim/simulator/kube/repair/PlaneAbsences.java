@@ -181,12 +181,10 @@ record PlaneAbsences(KubeSoftware cluster, String machine) {
         .filter(program -> containers.running(program).isEmpty())
         .findFirst()
         .filter(program -> node().isLive(KubeNode.KUBELET))
-        .map(
-            program ->
-                absence(
-                    "waits up to five minutes until its kubelet starts %s"
-                        .formatted(program.command()),
-                    "end that wait on %s",
-                    List.of(RESTART_KUBELET)));
+        .map(program ->
+            absence(
+                "waits up to five minutes until its kubelet starts %s".formatted(program.command()),
+                "end that wait on %s",
+                List.of(RESTART_KUBELET)));
   }
 }

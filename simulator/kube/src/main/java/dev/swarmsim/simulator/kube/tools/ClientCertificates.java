@@ -46,10 +46,8 @@ record ClientCertificates(ToolRun run) {
             .orElseThrow()
             .files()
             .read(run.hostPath(path))
-            .orElseThrow(
-                () ->
-                    new ToolException(
-                        "open " + path + ": no such file or directory",
-                        ToolException.BAD_ARGUMENTS));
+            .orElseThrow(() ->
+                new ToolException(
+                    "open " + path + ": no such file or directory", ToolException.BAD_ARGUMENTS));
   }
 }

@@ -42,15 +42,14 @@ record Crictl(ProgramCall call, KubeNode node) {
                   "only its commands ps, pods, logs, stop and rm are simulated");
         };
     return call.turn()
-        .thenApply(
-            due ->
-                node.engine().isPresent()
-                    ? action.applyAsInt(rest)
-                    : fatal(
-                        "validate service connection: rpc error: code = Unavailable desc ="
-                            + " connection error: desc = \"transport: Error while dialing: dial"
-                            + " unix /run/containerd/containerd.sock: connect: connection"
-                            + " refused\""));
+        .thenApply(due ->
+            node.engine().isPresent()
+                ? action.applyAsInt(rest)
+                : fatal(
+                    "validate service connection: rpc error: code = Unavailable desc ="
+                        + " connection error: desc = \"transport: Error while dialing: dial"
+                        + " unix /run/containerd/containerd.sock: connect: connection"
+                        + " refused\""));
   }
 
   private int fatal(String error) {
@@ -94,10 +93,9 @@ record Crictl(ProgramCall call, KubeNode node) {
         rows().stream()
             .filter(row -> state.isEmpty() || row.runs() == state.equals("running"))
             .filter(row -> name.test(row.name()) && namespace.test(row.namespace()))
-            .filter(
-                row ->
-                    row.id().startsWith(options.text("id").orElse(""))
-                        && podId(row).startsWith(options.text("p").orElse("")))
+            .filter(row ->
+                row.id().startsWith(options.text("id").orElse(""))
+                    && podId(row).startsWith(options.text("p").orElse("")))
             .limit(options.has("l") ? 1 : Long.MAX_VALUE)
             .toList();
     if (options.has("q")) {
@@ -107,18 +105,17 @@ record Crictl(ProgramCall call, KubeNode node) {
     return table(
         "CONTAINER,IMAGE,CREATED,STATE,NAME,ATTEMPT,POD ID,POD,NAMESPACE",
         rows.stream()
-            .map(
-                row ->
-                    List.of(
-                        row.id().substring(0, SHORT_ID),
-                        PlaneContainer.hash(row.image()).substring(0, SHORT_ID),
-                        age(row),
-                        row.runs() ? "Running" : "Exited",
-                        row.name(),
-                        Integer.toString(row.attempt()),
-                        podId(row).substring(0, SHORT_ID),
-                        row.pod(),
-                        row.namespace()))
+            .map(row ->
+                List.of(
+                    row.id().substring(0, SHORT_ID),
+                    PlaneContainer.hash(row.image()).substring(0, SHORT_ID),
+                    age(row),
+                    row.runs() ? "Running" : "Exited",
+                    row.name(),
+                    Integer.toString(row.attempt()),
+                    podId(row).substring(0, SHORT_ID),
+                    row.pod(),
+                    row.namespace()))
             .toList());
   }
 
@@ -130,11 +127,8 @@ record Crictl(ProgramCall call, KubeNode node) {
     var seen = new TreeSet<String>();
     List<Row> pods =
         rows().reversed().stream()
-            .filter(
-                row ->
-                    name.test(row.pod())
-                        && namespace.test(row.namespace())
-                        && seen.add(row.podUid()))
+            .filter(row ->
+                name.test(row.pod()) && namespace.test(row.namespace()) && seen.add(row.podUid()))
             .toList()
             .reversed();
     if (options.has("q")) {
@@ -144,16 +138,15 @@ record Crictl(ProgramCall call, KubeNode node) {
     return table(
         "POD ID,CREATED,STATE,NAME,NAMESPACE,ATTEMPT,RUNTIME",
         pods.stream()
-            .map(
-                row ->
-                    List.of(
-                        podId(row).substring(0, SHORT_ID),
-                        age(row),
-                        node.host().sandbox(row.podUid()).isPresent() ? "Ready" : "NotReady",
-                        row.pod(),
-                        row.namespace(),
-                        "0",
-                        "(default)"))
+            .map(row ->
+                List.of(
+                    podId(row).substring(0, SHORT_ID),
+                    age(row),
+                    node.host().sandbox(row.podUid()).isPresent() ? "Ready" : "NotReady",
+                    row.pod(),
+                    row.namespace(),
+                    "0",
+                    "(default)"))
             .toList());
   }
 
@@ -161,11 +154,9 @@ record Crictl(ProgramCall call, KubeNode node) {
     var all = new ArrayList<List<String>>(rows);
     all.addFirst(List.of(header.split(",", -1)));
     int[] widths = new int[all.getFirst().size()];
-    all.forEach(
-        row ->
-            Arrays.setAll(
-                widths,
-                at -> Math.max(Math.max(MIN_COLUMN, widths[at]), row.get(at).length() + 3)));
+    all.forEach(row ->
+        Arrays.setAll(
+            widths, at -> Math.max(Math.max(MIN_COLUMN, widths[at]), row.get(at).length() + 3)));
     for (List<String> row : all) {
       var line = new StringBuilder();
       for (int at = 0; at < widths.length; at++) {

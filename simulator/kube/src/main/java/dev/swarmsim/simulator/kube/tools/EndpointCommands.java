@@ -44,15 +44,14 @@ final class EndpointCommands {
       ToolRun run, Function<EtcdConnection, CompletableFuture<EtcdMember>> request) {
     EtcdConnection etcd = EtcdConnection.of(run);
     return endpoints(etcd)
-        .thenCompose(
-            all -> {
-              List<CompletableFuture<Response>> responses =
-                  all.stream()
-                      .map(endpoint -> ask(run, endpoint, request.apply(etcd.only(endpoint))))
-                      .toList();
-              return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
-                  .thenApply(none -> responses.stream().map(CompletableFuture::join).toList());
-            });
+        .thenCompose(all -> {
+          List<CompletableFuture<Response>> responses =
+              all.stream()
+                  .map(endpoint -> ask(run, endpoint, request.apply(etcd.only(endpoint))))
+                  .toList();
+          return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+              .thenApply(none -> responses.stream().map(CompletableFuture::join).toList());
+        });
   }
 
   private static List<String> clientUrls(EtcdMember member, Throwable failure) {
@@ -70,13 +69,12 @@ final class EndpointCommands {
   private static CompletableFuture<Response> ask(
       ToolRun run, String endpoint, CompletableFuture<EtcdMember> request) {
     long beganNanos = run.nowNanos();
-    return request.handle(
-        (member, failure) ->
-            new Response(
-                endpoint,
-                Optional.ofNullable(member),
-                failure == null ? "" : ToolException.message(failure),
-                GoDuration.format(run.nowNanos() - beganNanos)));
+    return request.handle((member, failure) ->
+        new Response(
+            endpoint,
+            Optional.ofNullable(member),
+            failure == null ? "" : ToolException.message(failure),
+            GoDuration.format(run.nowNanos() - beganNanos)));
   }
 
   private static void failIfAny(List<Response> responses, String message) {
@@ -88,29 +86,28 @@ final class EndpointCommands {
   static CompletableFuture<?> status(ToolRun run) {
     var output = new ToolOutput(run);
     return askAll(run, EtcdConnection::connect)
-        .thenAccept(
-            responses -> {
-              var rows = new ArrayList<List<String>>();
-              var json = new ArrayList<Object>();
-              for (Response response : responses) {
-                if (response.member().isEmpty()) {
-                  run.warn(
-                      "Failed to get the status of endpoint %s (%s)"
-                          .formatted(response.endpoint(), response.error()));
-                } else {
-                  EtcdMember member = response.member().get();
-                  DatabaseFile file = run.etcd().pod(member.machine()).file();
-                  rows.add(statusRow(response.endpoint(), member, file));
-                  json.add(
-                      new JsonObject()
-                          .put("Endpoint", response.endpoint())
-                          .put("Status", statusJson(member, file))
-                          .build());
-                }
-              }
-              output.print(STATUS_COLUMNS, rows, json);
-              failIfAny(responses, "");
-            });
+        .thenAccept(responses -> {
+          var rows = new ArrayList<List<String>>();
+          var json = new ArrayList<Object>();
+          for (Response response : responses) {
+            if (response.member().isEmpty()) {
+              run.warn(
+                  "Failed to get the status of endpoint %s (%s)"
+                      .formatted(response.endpoint(), response.error()));
+            } else {
+              EtcdMember member = response.member().get();
+              DatabaseFile file = run.etcd().pod(member.machine()).file();
+              rows.add(statusRow(response.endpoint(), member, file));
+              json.add(
+                  new JsonObject()
+                      .put("Endpoint", response.endpoint())
+                      .put("Status", statusJson(member, file))
+                      .build());
+            }
+          }
+          output.print(STATUS_COLUMNS, rows, json);
+          failIfAny(responses, "");
+        });
   }
 
   private static List<String> statusRow(String endpoint, EtcdMember member, DatabaseFile file) {
@@ -173,26 +170,24 @@ final class EndpointCommands {
   static CompletableFuture<?> health(ToolRun run) {
     var output = new ToolOutput(run);
     return askAll(run, etcd -> etcd.read().thenApply(EndpointCommands::requireNoAlarm))
-        .thenAccept(
-            responses -> {
-              if (output.isSimple()) {
-                responses.forEach(response -> printHealth(run, response));
-              } else {
-                output.print(
-                    "endpoint, health, took, error",
-                    responses.stream()
-                        .map(
-                            one ->
-                                List.of(
-                                    one.endpoint(),
-                                    Boolean.toString(one.error().isEmpty()),
-                                    one.took(),
-                                    one.error()))
-                        .toList(),
-                    responses.stream().map(EndpointCommands::healthJson).toList());
-              }
-              failIfAny(responses, "unhealthy cluster");
-            });
+        .thenAccept(responses -> {
+          if (output.isSimple()) {
+            responses.forEach(response -> printHealth(run, response));
+          } else {
+            output.print(
+                "endpoint, health, took, error",
+                responses.stream()
+                    .map(one ->
+                        List.of(
+                            one.endpoint(),
+                            Boolean.toString(one.error().isEmpty()),
+                            one.took(),
+                            one.error()))
+                    .toList(),
+                responses.stream().map(EndpointCommands::healthJson).toList());
+          }
+          failIfAny(responses, "unhealthy cluster");
+        });
   }
 
   private static EtcdMember requireNoAlarm(EtcdMember member) {
@@ -227,36 +222,32 @@ final class EndpointCommands {
   static CompletableFuture<?> defragment(ToolRun run) {
     EtcdConnection etcd = EtcdConnection.of(run);
     return endpoints(etcd)
-        .thenCompose(
-            all -> {
-              var responses = new ArrayList<Response>();
-              CompletableFuture<Void> last = ToolRun.done();
-              for (String endpoint : all) {
-                last =
-                    last.thenCompose(none -> defragment(etcd, endpoint)).thenAccept(responses::add);
-              }
-              return last.thenRun(() -> failIfAny(responses, ""));
-            });
+        .thenCompose(all -> {
+          var responses = new ArrayList<Response>();
+          CompletableFuture<Void> last = ToolRun.done();
+          for (String endpoint : all) {
+            last = last.thenCompose(none -> defragment(etcd, endpoint)).thenAccept(responses::add);
+          }
+          return last.thenRun(() -> failIfAny(responses, ""));
+        });
   }
 
   private static CompletableFuture<Response> defragment(EtcdConnection etcd, String endpoint) {
     ToolRun run = etcd.run();
     CompletableFuture<EtcdMember> request =
         etcd.only(endpoint)
-            .request(
-                (member, result) ->
-                    member.operators().defragment(() -> result.accept(Optional.empty())));
+            .request((member, result) ->
+                member.operators().defragment(() -> result.accept(Optional.empty())));
     return ask(run, endpoint, request)
-        .thenApply(
-            response -> {
-              String what = " etcd member[%s]. took %s".formatted(endpoint, response.took());
-              if (response.member().isEmpty()) {
-                run.warn("Failed to defragment%s. (%s)".formatted(what, response.error()));
-              } else {
-                run.print("Finished defragmenting" + what);
-              }
-              return response;
-            });
+        .thenApply(response -> {
+          String what = " etcd member[%s]. took %s".formatted(endpoint, response.took());
+          if (response.member().isEmpty()) {
+            run.warn("Failed to defragment%s. (%s)".formatted(what, response.error()));
+          } else {
+            run.print("Finished defragmenting" + what);
+          }
+          return response;
+        });
   }
 
   static CompletableFuture<?> alarms(ToolRun run) {
@@ -269,13 +260,11 @@ final class EndpointCommands {
     EtcdConnection etcd = EtcdConnection.of(run);
     return etcd.read()
         .thenApply(EndpointCommands::alarm)
-        .thenCompose(
-            alarm ->
-                alarm.isEmpty()
-                    ? ToolRun.done()
-                    : etcd.request(
-                            (member, result) ->
-                                member.operators().disarm(etcd.timeoutNanos(), result))
-                        .thenRun(() -> run.print(alarm.get())));
+        .thenCompose(alarm ->
+            alarm.isEmpty()
+                ? ToolRun.done()
+                : etcd.request(
+                        (member, result) -> member.operators().disarm(etcd.timeoutNanos(), result))
+                    .thenRun(() -> run.print(alarm.get())));
   }
 }

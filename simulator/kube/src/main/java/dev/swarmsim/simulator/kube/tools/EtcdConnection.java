@@ -51,11 +51,10 @@ record EtcdConnection(
     long nanos =
         GoDuration.parse(timeout)
             .filter(parsed -> parsed > 0 && parsed <= MAX_TIMEOUT_NANOS)
-            .orElseThrow(
-                () ->
-                    new ToolException(
-                        "invalid argument \"%s\" for \"--command-timeout\" flag: use a time of up to 10m, such as 30s"
-                            .formatted(timeout)));
+            .orElseThrow(() ->
+                new ToolException(
+                    "invalid argument \"%s\" for \"--command-timeout\" flag: use a time of up to 10m, such as 30s"
+                        .formatted(timeout)));
     String given = run.line().text("endpoints", "127.0.0.1:" + EtcdUrls.CLIENT_PORT);
     var connection =
         new EtcdConnection(
@@ -65,11 +64,10 @@ record EtcdConnection(
             new ClientCertificates(run).handshakeError());
     connection.endpoints().stream()
         .filter(endpoint -> connection.machine(endpoint).isEmpty())
-        .forEach(
-            endpoint ->
-                run.note(
-                    "no machine has the endpoint \"%s\"; etcd listens with TLS on port 2379"
-                        .formatted(endpoint)));
+        .forEach(endpoint ->
+            run.note(
+                "no machine has the endpoint \"%s\"; etcd listens with TLS on port 2379"
+                    .formatted(endpoint)));
     return connection;
   }
 
@@ -175,31 +173,29 @@ record EtcdConnection(
       leader
           .get()
           .operators()
-          .serve(
-              () ->
-                  leader
-                      .get()
-                      .operators()
-                      .change(MemberChange.Kind.PROMOTE, peer, endNanos - run.nowNanos(), result));
+          .serve(() ->
+              leader
+                  .get()
+                  .operators()
+                  .change(MemberChange.Kind.PROMOTE, peer, endNanos - run.nowNanos(), result));
     }
   }
 
   /** Sends a request that a learner rejects, and returns the member that has served it. */
   CompletableFuture<EtcdMember> request(
       BiConsumer<EtcdMember, Consumer<Optional<EtcdError>>> request) {
-    return call(
-        (member, response) -> {
-          Consumer<Optional<EtcdError>> result =
-              error ->
-                  error.ifPresentOrElse(
-                      one -> response.completeExceptionally(new ToolException(one.message())),
-                      () -> response.complete(member));
-          if (member.isLearner()) {
-            result.accept(Optional.of(EtcdError.NOT_FOR_LEARNERS));
-          } else {
-            request.accept(member, result);
-          }
-        });
+    return call((member, response) -> {
+      Consumer<Optional<EtcdError>> result =
+          error ->
+              error.ifPresentOrElse(
+                  one -> response.completeExceptionally(new ToolException(one.message())),
+                  () -> response.complete(member));
+      if (member.isLearner()) {
+        result.accept(Optional.of(EtcdError.NOT_FOR_LEARNERS));
+      } else {
+        request.accept(member, result);
+      }
+    });
   }
 
   private CompletableFuture<EtcdMember> call(
@@ -208,11 +204,10 @@ record EtcdConnection(
     run.cluster().events().publish(PlaneListener::visited);
     CompletableFuture<?> unused =
         run.sleep(timeoutNanos)
-            .thenRun(
-                () -> {
-                  handshakeError.ifPresent(this::reportHandshake);
-                  response.completeExceptionally(new ToolException(DEADLINE));
-                });
+            .thenRun(() -> {
+              handshakeError.ifPresent(this::reportHandshake);
+              response.completeExceptionally(new ToolException(DEADLINE));
+            });
     dial(exchange, response, LATENCY_NANOS);
     // The response may be given inside a step of Raft, so the tool continues in an event of its
     // own.
@@ -245,23 +240,20 @@ record EtcdConnection(
       long afterNanos) {
     CompletableFuture<?> unused =
         run.sleep(afterNanos)
-            .thenRun(
-                () -> {
-                  if (!response.isDone()) {
-                    // A client tries another endpoint after a learner's error.
-                    endpoints.stream()
-                        .flatMap(endpoint -> machine(endpoint).flatMap(this::member).stream())
-                        .min(Comparator.comparing(EtcdMember::isLearner))
-                        .ifPresentOrElse(
-                            member ->
-                                member.operators().serve(() -> exchange.accept(member, response)),
-                            () -> dial(exchange, response, POLL_NANOS));
-                  }
-                })
-            .exceptionally(
-                bug -> {
-                  response.completeExceptionally(bug);
-                  return null;
-                });
+            .thenRun(() -> {
+              if (!response.isDone()) {
+                // A client tries another endpoint after a learner's error.
+                endpoints.stream()
+                    .flatMap(endpoint -> machine(endpoint).flatMap(this::member).stream())
+                    .min(Comparator.comparing(EtcdMember::isLearner))
+                    .ifPresentOrElse(
+                        member -> member.operators().serve(() -> exchange.accept(member, response)),
+                        () -> dial(exchange, response, POLL_NANOS));
+              }
+            })
+            .exceptionally(bug -> {
+              response.completeExceptionally(bug);
+              return null;
+            });
   }
 }

@@ -33,23 +33,20 @@ final class KeyCommands {
     }
     return EtcdConnection.of(run)
         .read()
-        .thenAccept(
-            member -> {
-              List<StoreChange> objects =
-                  member.store().entries().stream()
-                      .filter(entry -> entry.value().has("kind"))
-                      .toList();
-              if (objects.stream().anyMatch(KeyCommands::isCustom)) {
-                run.note("the keys of custom resources are left out");
-              }
-              objects.stream()
-                  .filter(entry -> !isCustom(entry))
-                  .map(KeyCommands::realKey)
-                  .filter(key -> line.isOn("prefix") ? key.startsWith(wanted) : key.equals(wanted))
-                  .sorted()
-                  .limit(limit == 0 ? Long.MAX_VALUE : limit)
-                  .forEach(key -> run.print(key + "\n"));
-            });
+        .thenAccept(member -> {
+          List<StoreChange> objects =
+              member.store().entries().stream().filter(entry -> entry.value().has("kind")).toList();
+          if (objects.stream().anyMatch(KeyCommands::isCustom)) {
+            run.note("the keys of custom resources are left out");
+          }
+          objects.stream()
+              .filter(entry -> !isCustom(entry))
+              .map(KeyCommands::realKey)
+              .filter(key -> line.isOn("prefix") ? key.startsWith(wanted) : key.equals(wanted))
+              .sorted()
+              .limit(limit == 0 ? Long.MAX_VALUE : limit)
+              .forEach(key -> run.print(key + "\n"));
+        });
   }
 
   private static boolean isCustom(StoreChange entry) {

@@ -57,13 +57,12 @@ record KubeadmClient(ToolRun run, List<String> servers) {
     return response
         .thenCompose(result -> run.sleep(Times.MILLISECOND))
         .thenCompose(none -> response)
-        .thenApply(
-            result -> {
-              if (result.isServerError()) {
-                throw new ToolException(result.message());
-              }
-              return result;
-            });
+        .thenApply(result -> {
+          if (result.isServerError()) {
+            throw new ToolException(result.message());
+          }
+          return result;
+        });
   }
 
   private static Optional<String> forbidden(ApiServerProcess server, ApiRequest request) {
@@ -86,11 +85,10 @@ record KubeadmClient(ToolRun run, List<String> servers) {
 
   private boolean hasLeader(KubeNode node) {
     return node.etcd()
-        .filter(
-            member ->
-                member.group() == run.etcd().shown()
-                    && !member.isLearner()
-                    && member.raft().leader().isPresent())
+        .filter(member ->
+            member.group() == run.etcd().shown()
+                && !member.isLearner()
+                && member.raft().leader().isPresent())
         .isPresent();
   }
 
@@ -121,9 +119,8 @@ record KubeadmClient(ToolRun run, List<String> servers) {
 
   /** Puts a text before the error of a future, as kubeadm wraps errors. */
   static <T> CompletableFuture<T> wrapped(String text, CompletableFuture<T> future) {
-    return future.exceptionally(
-        failure -> {
-          throw new ToolException(text + ": " + ToolException.message(failure));
-        });
+    return future.exceptionally(failure -> {
+      throw new ToolException(text + ": " + ToolException.message(failure));
+    });
   }
 }

@@ -92,20 +92,17 @@ final class KubeadmJoin {
         .thenCompose(found -> controlPlane ? checkEtcd() : ToolRun.done())
         .thenCompose(none -> requireFreeName())
         .thenCompose(none -> controlPlane ? joinEtcd() : startWorker())
-        .thenCompose(
-            none ->
-                KubeadmClient.wrapped(
-                    PHASE + "kubelet-wait-bootstrap",
-                    run.retry(DISCOVERY_NANOS, this::registerNode)))
+        .thenCompose(none ->
+            KubeadmClient.wrapped(
+                PHASE + "kubelet-wait-bootstrap", run.retry(DISCOVERY_NANOS, this::registerNode)))
         .thenCompose(none -> awaitControlPlane())
-        .thenRun(
-            () ->
-                run.print(
-                    controlPlane
-                        ? "\n"
-                            + "This node has joined the cluster and a new control plane instance"
-                            + " was created."
-                        : "\nThis node has joined the cluster."));
+        .thenRun(() ->
+            run.print(
+                controlPlane
+                    ? "\n"
+                        + "This node has joined the cluster and a new control plane instance"
+                        + " was created."
+                    : "\nThis node has joined the cluster."));
   }
 
   private void preflight() {
@@ -159,10 +156,8 @@ final class KubeadmJoin {
             "failed to dial endpoint %s with maintenance client".formatted(voter.clientUrl());
         asked =
             asked
-                .thenCompose(
-                    none ->
-                        KubeadmClient.wrapped(
-                            error, cluster.etcd().only(voter.clientUrl()).connect()))
+                .thenCompose(none ->
+                    KubeadmClient.wrapped(error, cluster.etcd().only(voter.clientUrl()).connect()))
                 .thenRun(() -> {});
       }
     }
@@ -175,17 +170,16 @@ final class KubeadmJoin {
         PHASE + "kubelet-start",
         cluster
             .send(ApiRequest.get(ApiKind.NODE, "", machine))
-            .thenAccept(
-                found -> {
-                  if (found.succeeded()
-                      && Conditions.holds(found.body(), "Ready")
-                      && !run.node().isReplaced()) {
-                    throw new ToolException(
-                        "a Node with name \"%s\" and status \"Ready\" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node"
-                            .formatted(machine));
-                  }
-                  run.print("[kubelet-start] Starting the kubelet");
-                }));
+            .thenAccept(found -> {
+              if (found.succeeded()
+                  && Conditions.holds(found.body(), "Ready")
+                  && !run.node().isReplaced()) {
+                throw new ToolException(
+                    "a Node with name \"%s\" and status \"Ready\" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node"
+                        .formatted(machine));
+              }
+              run.print("[kubelet-start] Starting the kubelet");
+            }));
   }
 
   private CompletableFuture<Void> startWorker() {
@@ -252,11 +246,10 @@ final class KubeadmJoin {
     return cluster
         .etcd()
         .read()
-        .thenCompose(
-            member ->
-                member.table().member(self.id()).filter(peer -> !peer.learner()).isPresent()
-                    ? ToolRun.done()
-                    : cluster.etcd().promote(self).thenRun(() -> {}));
+        .thenCompose(member ->
+            member.table().member(self.id()).filter(peer -> !peer.learner()).isPresent()
+                ? ToolRun.done()
+                : cluster.etcd().promote(self).thenRun(() -> {}));
   }
 
   /** Waits for the node, and marks that of a control plane, which may be left from a worker. */
@@ -264,19 +257,17 @@ final class KubeadmJoin {
     return cluster
         .send(ApiRequest.get(ApiKind.NODE, "", machine))
         .thenApply(KubeadmClient::body)
-        .thenCompose(
-            node ->
-                !controlPlane || node.labels().get(Nodes.CONTROL_PLANE) != null
-                    ? ToolRun.done()
-                    : cluster
-                        .send(
-                            ApiRequest.update(
-                                ApiKind.NODE,
-                                node.withLabel(Nodes.CONTROL_PLANE, "")
-                                    .plus(
-                                        "spec.taints",
-                                        Nodes.taint(Nodes.CONTROL_PLANE, "NoSchedule"))))
-                        .thenAccept(KubeadmClient::body));
+        .thenCompose(node ->
+            !controlPlane || node.labels().get(Nodes.CONTROL_PLANE) != null
+                ? ToolRun.done()
+                : cluster
+                    .send(
+                        ApiRequest.update(
+                            ApiKind.NODE,
+                            node.withLabel(Nodes.CONTROL_PLANE, "")
+                                .plus(
+                                    "spec.taints", Nodes.taint(Nodes.CONTROL_PLANE, "NoSchedule"))))
+                    .thenAccept(KubeadmClient::body));
   }
 
   /** Waits for the programs that the kubelet starts, if it is the one that does. */

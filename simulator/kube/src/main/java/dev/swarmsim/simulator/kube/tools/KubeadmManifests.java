@@ -35,11 +35,9 @@ final class KubeadmManifests {
     if (phase.equals("all")) {
       run.print("[control-plane] Using manifest folder \"%s\"".formatted(KubeadmFiles.MANIFESTS));
     }
-    programs.forEach(
-        one ->
-            run.print(
-                "[control-plane] Creating static Pod manifest for \"%s\""
-                    .formatted(one.command())));
+    programs.forEach(one ->
+        run.print(
+            "[control-plane] Creating static Pod manifest for \"%s\"".formatted(one.command())));
     return ToolRun.done();
   }
 

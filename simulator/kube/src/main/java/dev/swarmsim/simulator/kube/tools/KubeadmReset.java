@@ -60,25 +60,20 @@ final class KubeadmReset {
     return KubeadmClient.wrapped(
             "Unable to fetch the kubeadm-config ConfigMap from cluster",
             cluster.readConfiguration())
-        .thenCompose(
-            found ->
-                KubeadmClient.wrapped(
-                    "Failed to remove etcd member",
-                    run.retry(
-                        KubeadmClient.ETCD_NANOS,
-                        () ->
-                            cluster
-                                .etcd()
-                                .read()
-                                .thenCompose(member -> remove(run, cluster, member)))))
-        .exceptionally(
-            failure -> {
-              run.warn("[reset] " + ToolException.message(failure));
-              run.note(
-                  "if etcd still lists the member of %s, remove it with etcdctl"
-                      .formatted(run.machine()));
-              return null;
-            });
+        .thenCompose(found ->
+            KubeadmClient.wrapped(
+                "Failed to remove etcd member",
+                run.retry(
+                    KubeadmClient.ETCD_NANOS,
+                    () ->
+                        cluster.etcd().read().thenCompose(member -> remove(run, cluster, member)))))
+        .exceptionally(failure -> {
+          run.warn("[reset] " + ToolException.message(failure));
+          run.note(
+              "if etcd still lists the member of %s, remove it with etcdctl"
+                  .formatted(run.machine()));
+          return null;
+        });
   }
 
   /** The only member is not removed. */

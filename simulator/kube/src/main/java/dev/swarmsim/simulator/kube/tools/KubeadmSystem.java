@@ -168,10 +168,9 @@ public record KubeadmSystem(KubeSoftware cluster, String machine) implements Mac
         health
             .listener(port)
             .filter(server -> loopback || server.program() == PlaneProgram.API_SERVER)
-            .<ContainerNetwork.Attempt>map(
-                server ->
-                    new ContainerNetwork.Accepted(
-                        LOCAL_NANOS, call -> Optional.of(respond(health, server, call.target()))))
+            .<ContainerNetwork.Attempt>map(server ->
+                new ContainerNetwork.Accepted(
+                    LOCAL_NANOS, call -> Optional.of(respond(health, server, call.target()))))
             .orElseGet(ContainerNetwork.Reset::new));
   }
 

@@ -54,11 +54,10 @@ record KubeadmTokens(ToolRun run, KubeadmClient cluster) {
   private CompletableFuture<Void> store(Tree secret) {
     return cluster
         .send(ApiRequest.create(ApiKind.SECRET, secret))
-        .thenCompose(
-            result ->
-                result.code() == 409
-                    ? cluster.send(ApiRequest.update(ApiKind.SECRET, secret))
-                    : CompletableFuture.completedFuture(result))
+        .thenCompose(result ->
+            result.code() == 409
+                ? cluster.send(ApiRequest.update(ApiKind.SECRET, secret))
+                : CompletableFuture.completedFuture(result))
         .thenAccept(KubeadmClient::body);
   }
 
@@ -69,11 +68,10 @@ record KubeadmTokens(ToolRun run, KubeadmClient cluster) {
     String ttl = line.text("ttl", "24h");
     long nanos =
         GoDuration.parse(ttl)
-            .orElseThrow(
-                () ->
-                    new ToolException(
-                        "invalid argument \"%s\" for \"--ttl\" flag: use a time such as 2h"
-                            .formatted(ttl)));
+            .orElseThrow(() ->
+                new ToolException(
+                    "invalid argument \"%s\" for \"--ttl\" flag: use a time such as 2h"
+                        .formatted(ttl)));
     String key = line.text("certificate-key", "");
     if (!key.isEmpty() && !line.isOn("print-join-command")) {
       throw new ToolException("cannot use --certificate-key without --print-join-command");
@@ -167,13 +165,12 @@ record KubeadmTokens(ToolRun run, KubeadmClient cluster) {
   private CompletableFuture<String> read(String name, String key) {
     return cluster
         .send(ApiRequest.get(ApiKind.SECRET, NAMESPACE, name))
-        .thenApply(
-            result -> {
-              String expiration = value(result, "expiration");
-              return expiration.isEmpty() || expiration.compareTo(Times.format(dateNanos())) > 0
-                  ? value(result, key)
-                  : "";
-            });
+        .thenApply(result -> {
+          String expiration = value(result, "expiration");
+          return expiration.isEmpty() || expiration.compareTo(Times.format(dateNanos())) > 0
+              ? value(result, key)
+              : "";
+        });
   }
 
   private static String value(ApiResult secret, String key) {
@@ -186,14 +183,13 @@ record KubeadmTokens(ToolRun run, KubeadmClient cluster) {
     return !run.checksCredentials()
         ? ToolRun.done()
         : read(TOKEN + token().substring(0, 6), "token-secret")
-            .thenAccept(
-                secret -> {
-                  if (!secret.equals(token().substring(7))) {
-                    throw new ToolException(
-                        "could not find a JWS signature in the cluster-info ConfigMap for token ID \"%s\""
-                            .formatted(token().substring(0, 6)));
-                  }
-                });
+            .thenAccept(secret -> {
+              if (!secret.equals(token().substring(7))) {
+                throw new ToolException(
+                    "could not find a JWS signature in the cluster-info ConfigMap for token ID \"%s\""
+                        .formatted(token().substring(0, 6)));
+              }
+            });
   }
 
   void checkAuthority() {
@@ -230,20 +226,19 @@ record KubeadmTokens(ToolRun run, KubeadmClient cluster) {
     return KubeadmClient.wrapped(
         "error execution phase control-plane-prepare/download-certs: error downloading certs",
         read(CERTIFICATES, "key-hash")
-            .thenAccept(
-                hash -> {
-                  if (hash.isEmpty()) {
-                    throw new ToolException(
-                        "error downloading the secret: Secret \"kubeadm-certs\" was not found in"
-                            + " the \"kube-system\" Namespace. This Secret might have expired."
-                            + " Please, run `kubeadm init phase upload-certs --upload-certs` on a"
-                            + " control plane to generate a new one");
-                  } else if (!hash.equals(
-                      PlaneContainer.hash(run.line().text("certificate-key", "")))) {
-                    throw new ToolException(
-                        "error decoding secret data with provided key: cipher: message"
-                            + " authentication failed");
-                  }
-                }));
+            .thenAccept(hash -> {
+              if (hash.isEmpty()) {
+                throw new ToolException(
+                    "error downloading the secret: Secret \"kubeadm-certs\" was not found in"
+                        + " the \"kube-system\" Namespace. This Secret might have expired."
+                        + " Please, run `kubeadm init phase upload-certs --upload-certs` on a"
+                        + " control plane to generate a new one");
+              } else if (!hash.equals(
+                  PlaneContainer.hash(run.line().text("certificate-key", "")))) {
+                throw new ToolException(
+                    "error decoding secret data with provided key: cipher: message"
+                        + " authentication failed");
+              }
+            }));
   }
 }

@@ -72,14 +72,12 @@ final class ManifestCommand {
   /** Real members without TLS reach each other, and simulated ones would not. */
   private static void requireTls(ToolLine line) {
     line.flags()
-        .forEach(
-            (flag, value) -> {
-              if (flag.matches("initial-cluster|.*-(peer|client)-urls")
-                  && value.contains("http://")) {
-                throw new ToolException(
-                    "swarmsim does not simulate etcd without TLS; write https:// in --%s, and in the URLs of a restore or a new member"
-                        .formatted(flag));
-              }
-            });
+        .forEach((flag, value) -> {
+          if (flag.matches("initial-cluster|.*-(peer|client)-urls") && value.contains("http://")) {
+            throw new ToolException(
+                "swarmsim does not simulate etcd without TLS; write https:// in --%s, and in the URLs of a restore or a new member"
+                    .formatted(flag));
+          }
+        });
   }
 }

@@ -29,17 +29,16 @@ final class MemberCommands {
     }
     EtcdConnection etcd = EtcdConnection.of(run);
     return (consistency.equals("l") ? etcd.read() : etcd.voter())
-        .thenAccept(
-            member -> {
-              List<EtcdPeer> peers = member.table().members();
-              output.print(
-                  "ID, Status, Name, Peer Addrs, Client Addrs, Is Learner",
-                  peers.stream().map(MemberCommands::row).toList(),
-                  new JsonObject()
-                      .put("header", ToolOutput.header(member, false).build())
-                      .put("members", peers.stream().map(MemberCommands::json).toList())
-                      .build());
-            });
+        .thenAccept(member -> {
+          List<EtcdPeer> peers = member.table().members();
+          output.print(
+              "ID, Status, Name, Peer Addrs, Client Addrs, Is Learner",
+              peers.stream().map(MemberCommands::row).toList(),
+              new JsonObject()
+                  .put("header", ToolOutput.header(member, false).build())
+                  .put("members", peers.stream().map(MemberCommands::json).toList())
+                  .build());
+        });
   }
 
   private static List<String> row(EtcdPeer peer) {
@@ -74,18 +73,16 @@ final class MemberCommands {
     EtcdPeer added = EtcdConnection.newPeer(run, url, learner);
     return EtcdConnection.of(run)
         .change(MemberChange.Kind.ADD, added)
-        .thenAccept(
-            member -> {
-              run.print(
-                  "Member %s added%s to cluster %s\n"
-                      .formatted(added.hexId(), learner ? " as learner" : "", clusterId(member)));
-              run.print("ETCD_NAME=\"%s\"".formatted(name));
-              run.print(
-                  "ETCD_INITIAL_CLUSTER=\"%s\""
-                      .formatted(initialCluster(member.table(), added, name)));
-              run.print("ETCD_INITIAL_ADVERTISE_PEER_URLS=\"%s\"".formatted(url));
-              run.print("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
-            });
+        .thenAccept(member -> {
+          run.print(
+              "Member %s added%s to cluster %s\n"
+                  .formatted(added.hexId(), learner ? " as learner" : "", clusterId(member)));
+          run.print("ETCD_NAME=\"%s\"".formatted(name));
+          run.print(
+              "ETCD_INITIAL_CLUSTER=\"%s\"".formatted(initialCluster(member.table(), added, name)));
+          run.print("ETCD_INITIAL_ADVERTISE_PEER_URLS=\"%s\"".formatted(url));
+          run.print("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
+        });
   }
 
   /** Returns the value of {@code --initial-cluster} for a member that joins under a name. */
@@ -131,15 +128,13 @@ final class MemberCommands {
     String word = run.line().operand("member ID is not provided");
     EtcdConnection etcd = EtcdConnection.of(run);
     return named(run, etcd, word)
-        .thenCompose(
-            peer ->
-                request
-                    .apply(etcd, peer)
-                    .thenAccept(
-                        member ->
-                            run.print(
-                                "Member %16s %s cluster %s"
-                                    .formatted(peer.hexId(), done, clusterId(member)))));
+        .thenCompose(peer ->
+            request
+                .apply(etcd, peer)
+                .thenAccept(member ->
+                    run.print(
+                        "Member %16s %s cluster %s"
+                            .formatted(peer.hexId(), done, clusterId(member)))));
   }
 
   /**
@@ -156,20 +151,19 @@ final class MemberCommands {
           ToolException.BAD_ARGUMENTS);
     }
     return etcd.connect()
-        .thenApply(
-            member -> {
-              if (!isMachine) {
-                return withId(run, member.table(), new BigInteger(word, 16).longValue());
-              }
-              Optional<EtcdPeer> found = on(run, member.table(), machine);
-              run.note(
-                  "the real etcdctl takes only an ID; %s"
-                      .formatted(
-                          found
-                              .map(peer -> "that of %s is %s".formatted(machine, peer.hexId()))
-                              .orElse(machine + " has none")));
-              return found.orElse(EtcdPeer.unstarted(0, 0, "", false));
-            });
+        .thenApply(member -> {
+          if (!isMachine) {
+            return withId(run, member.table(), new BigInteger(word, 16).longValue());
+          }
+          Optional<EtcdPeer> found = on(run, member.table(), machine);
+          run.note(
+              "the real etcdctl takes only an ID; %s"
+                  .formatted(
+                      found
+                          .map(peer -> "that of %s is %s".formatted(machine, peer.hexId()))
+                          .orElse(machine + " has none")));
+          return found.orElse(EtcdPeer.unstarted(0, 0, "", false));
+        });
   }
 
   private static EtcdPeer withId(ToolRun run, MemberTable table, long id) {
@@ -216,11 +210,10 @@ final class MemberCommands {
     }
     EtcdConnection one = etcd.only(left.getFirst());
     return one.connect()
-        .thenCompose(
-            member ->
-                member.raft().role() == Effect.Role.LEADER
-                    ? CompletableFuture.completedFuture(one)
-                    : leaderAmong(etcd, left.subList(1, left.size())));
+        .thenCompose(member ->
+            member.raft().role() == Effect.Role.LEADER
+                ? CompletableFuture.completedFuture(one)
+                : leaderAmong(etcd, left.subList(1, left.size())));
   }
 
   private static CompletableFuture<Void> transfer(
@@ -237,10 +230,9 @@ final class MemberCommands {
                     .transferTo(target, etcd.timeoutNanos(), () -> result.accept(Optional.empty()));
               }
             })
-        .thenAccept(
-            former ->
-                run.print(
-                    "Leadership transferred from %s to %s"
-                        .formatted(Long.toHexString(former.id()), target.hexId())));
+        .thenAccept(former ->
+            run.print(
+                "Leadership transferred from %s to %s"
+                    .formatted(Long.toHexString(former.id()), target.hexId())));
   }
 }

@@ -54,28 +54,26 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
             .map(ToolOptions::count)
             .orElse(options.has("f") ? FOLLOWED_LINES : Integer.MAX_VALUE);
     return call.turn()
-        .thenCompose(
-            due -> {
-              List<ProgramLog.Line> all =
-                  own().journal().lines().stream()
-                      .filter(line -> line.dateNanos() >= sinceNanos)
-                      .toList();
-              List<ProgramLog.Line> lines =
-                  all.subList(Math.max(0, all.size() - count), all.size());
-              (options.has("r") ? lines.reversed() : lines).forEach(this::print);
-              call.print(lines.isEmpty() && !options.has("f") ? "-- No entries --\n" : "");
-              var ended = new CompletableFuture<Integer>();
-              if (options.has("f")) {
-                follow(
-                    own().journal().lines().stream()
-                        .mapToLong(ProgramLog.Line::number)
-                        .max()
-                        .orElse(0));
-              } else {
-                ended.complete(0);
-              }
-              return ended;
-            });
+        .thenCompose(due -> {
+          List<ProgramLog.Line> all =
+              own().journal().lines().stream()
+                  .filter(line -> line.dateNanos() >= sinceNanos)
+                  .toList();
+          List<ProgramLog.Line> lines = all.subList(Math.max(0, all.size() - count), all.size());
+          (options.has("r") ? lines.reversed() : lines).forEach(this::print);
+          call.print(lines.isEmpty() && !options.has("f") ? "-- No entries --\n" : "");
+          var ended = new CompletableFuture<Integer>();
+          if (options.has("f")) {
+            follow(
+                own().journal().lines().stream()
+                    .mapToLong(ProgramLog.Line::number)
+                    .max()
+                    .orElse(0));
+          } else {
+            ended.complete(0);
+          }
+          return ended;
+        });
   }
 
   private long dateOf(String since) {
@@ -93,15 +91,12 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
   private void follow(long printed) {
     CompletableFuture<?> unused =
         call.sleep(Times.SECOND / 2)
-            .thenRun(
-                () -> {
-                  List<ProgramLog.Line> lines =
-                      own().journal().lines().stream()
-                          .filter(line -> line.number() > printed)
-                          .toList();
-                  follow(lines.isEmpty() ? printed : lines.getLast().number());
-                  lines.forEach(this::print);
-                });
+            .thenRun(() -> {
+              List<ProgramLog.Line> lines =
+                  own().journal().lines().stream().filter(line -> line.number() > printed).toList();
+              follow(lines.isEmpty() ? printed : lines.getLast().number());
+              lines.forEach(this::print);
+            });
   }
 
   private void print(ProgramLog.Line line) {
@@ -143,15 +138,13 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
     ToolOptions.require(form.matches("-?(aux|ax|ef|e|A)w*"), "any form but ps aux and ps -ef");
     call.note("ps shows only the kubelet and the control plane, and only three columns");
     return call.turn()
-        .thenApply(
-            due -> {
-              call.print("USER         PID COMMAND\n");
-              processes()
-                  .forEach(
-                      process ->
-                          call.print("root     %7d %s\n".formatted(process.pid(), process.line())));
-              return 0;
-            });
+        .thenApply(due -> {
+          call.print("USER         PID COMMAND\n");
+          processes()
+              .forEach(process ->
+                  call.print("root     %7d %s\n".formatted(process.pid(), process.line())));
+          return 0;
+        });
   }
 
   CompletableFuture<Integer> pgrep() {
@@ -162,27 +155,24 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
         "a process outside the kubelet and the control plane");
     Predicate<String> matches = Crictl.pattern(pattern);
     return call.turn()
-        .thenApply(
-            due -> {
-              // Linux keeps only 15 characters of a name.
-              List<Running> found =
-                  processes().stream()
-                      .filter(
-                          one ->
-                              matches.test(
-                                  options.has("f")
-                                      ? one.line()
-                                      : one.name().substring(0, Math.min(15, one.name().length()))))
-                      .toList();
-              found.forEach(
-                  one ->
-                      call.print(
-                          one.pid()
-                              + (options.has("a")
-                                  ? " " + one.line()
-                                  : options.has("l") ? " " + one.name() : "")
-                              + "\n"));
-              return found.isEmpty() ? 1 : 0;
-            });
+        .thenApply(due -> {
+          // Linux keeps only 15 characters of a name.
+          List<Running> found =
+              processes().stream()
+                  .filter(one ->
+                      matches.test(
+                          options.has("f")
+                              ? one.line()
+                              : one.name().substring(0, Math.min(15, one.name().length()))))
+                  .toList();
+          found.forEach(one ->
+              call.print(
+                  one.pid()
+                      + (options.has("a")
+                          ? " " + one.line()
+                          : options.has("l") ? " " + one.name() : "")
+                      + "\n"));
+          return found.isEmpty() ? 1 : 0;
+        });
   }
 }

@@ -39,23 +39,21 @@ final class SnapshotCommands {
       // Unlike the other commands, this one has no timeout by default.
       run.site()
           .console()
-          .ifPresent(
-              console ->
-                  console.printError(
-                      "swarmsim: this waits forever, as the real one does; "
-                          + ClientCertificates.ADVICE
-                          + "\n"));
+          .ifPresent(console ->
+              console.printError(
+                  "swarmsim: this waits forever, as the real one does; "
+                      + ClientCertificates.ADVICE
+                      + "\n"));
       return new CompletableFuture<>();
     }
     return etcd.voter()
-        .thenAccept(
-            member -> {
-              DatabaseCopy copy = member.copy();
-              write(run, path, copy);
-              run.cluster().events().publish(listener -> listener.saved(path, copy::revision));
-              run.print("Snapshot saved at " + path);
-              run.print("Server version " + ToolOutput.STORAGE_VERSION);
-            });
+        .thenAccept(member -> {
+          DatabaseCopy copy = member.copy();
+          write(run, path, copy);
+          run.cluster().events().publish(listener -> listener.saved(path, copy::revision));
+          run.print("Snapshot saved at " + path);
+          run.print("Server version " + ToolOutput.STORAGE_VERSION);
+        });
   }
 
   private static void write(ToolRun run, String path, DatabaseCopy copy) {
@@ -163,12 +161,11 @@ final class SnapshotCommands {
         run.node()
             .etcdPod()
             .database(run.hostPath(path))
-            .or(
-                () ->
-                    run.etcd()
-                        .snapshots()
-                        .find(path)
-                        .map(saved -> new EtcdFiles.Database(saved, true)));
+            .or(() ->
+                run.etcd()
+                    .snapshots()
+                    .find(path)
+                    .map(saved -> new EtcdFiles.Database(saved, true)));
     List<String> saved = run.etcd().snapshots().names();
     if (copy.isEmpty() && !saved.isEmpty()) {
       run.note("the saved snapshots are: " + String.join(", ", saved));

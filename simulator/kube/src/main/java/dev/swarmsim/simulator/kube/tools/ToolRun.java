@@ -118,19 +118,17 @@ final class ToolRun {
     CompletableFuture<?> unused =
         done()
             .thenCompose(none -> attempt.get())
-            .whenComplete(
-                (value, failure) -> {
-                  if (failure == null) {
-                    outcome.complete(value);
-                  } else if (nowNanos() >= endNanos
-                      || !(ToolException.cause(failure) instanceof ToolException)) {
-                    outcome.completeExceptionally(ToolException.cause(failure));
-                  } else {
-                    CompletableFuture<?> unusedNext =
-                        sleep(Times.SECOND / 2)
-                            .thenRun(() -> retryUntil(endNanos, attempt, outcome));
-                  }
-                });
+            .whenComplete((value, failure) -> {
+              if (failure == null) {
+                outcome.complete(value);
+              } else if (nowNanos() >= endNanos
+                  || !(ToolException.cause(failure) instanceof ToolException)) {
+                outcome.completeExceptionally(ToolException.cause(failure));
+              } else {
+                CompletableFuture<?> unusedNext =
+                    sleep(Times.SECOND / 2).thenRun(() -> retryUntil(endNanos, attempt, outcome));
+              }
+            });
   }
 
   /** Ends the command, with a last line of standard error unless that is empty. */

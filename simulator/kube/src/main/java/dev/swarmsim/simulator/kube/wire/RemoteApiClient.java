@@ -243,12 +243,11 @@ public final class RemoteApiClient implements ApiClient {
               .flatMap(List::stream)
               .forEach(Runnable::run);
       case KubeMessage.Pong(long revision) ->
-          watches.forEach(
-              (id, watch) -> {
-                if (!pending.containsKey(id)) {
-                  watch.position = watch.position.advancedTo(revision);
-                }
-              });
+          watches.forEach((id, watch) -> {
+            if (!pending.containsKey(id)) {
+              watch.position = watch.position.advancedTo(revision);
+            }
+          });
     }
   }
 

@@ -79,20 +79,19 @@ class ImportedCopyTest {
 
   private static List<String> states(List<Tree> pods) {
     return pods.stream()
-        .map(
-            pod ->
-                List.of(
-                        pod.name(),
-                        pod.uid(),
-                        Pods.node(pod),
-                        pod.text("status.phase"),
-                        pod.text("status.podIP"),
-                        Pods.isReady(pod),
-                        pod.isDeleting(),
-                        ObservedPrograms.statuses(pod).stream()
-                            .map(one -> one.number("restartCount") + " " + one.tree("state").keys())
-                            .toList())
-                    .toString())
+        .map(pod ->
+            List.of(
+                    pod.name(),
+                    pod.uid(),
+                    Pods.node(pod),
+                    pod.text("status.phase"),
+                    pod.text("status.podIP"),
+                    Pods.isReady(pod),
+                    pod.isDeleting(),
+                    ObservedPrograms.statuses(pod).stream()
+                        .map(one -> one.number("restartCount") + " " + one.tree("state").keys())
+                        .toList())
+                .toString())
         .sorted()
         .toList();
   }
@@ -120,10 +119,9 @@ class ImportedCopyTest {
         List.of(),
         all(ApiKind.EVENT).stream()
             .map(event -> event.text("reason"))
-            .filter(
-                reason ->
-                    reason.matches(
-                        "Started|Killing|Scheduled|SuccessfulCreate|NodeNotReady|ScalingReplicaSet"))
+            .filter(reason ->
+                reason.matches(
+                    "Started|Killing|Scheduled|SuccessfulCreate|NodeNotReady|ScalingReplicaSet"))
             .toList());
   }
 

@@ -90,20 +90,19 @@ final class LabReplay {
     }
     // As in the lab, each command has a new shell.
     return type(node, "(" + filled(command.line) + "\n)")
-        .thenAccept(
-            result -> {
-              command.endSeconds = seconds(zeroNanos);
-              command.exitCode = result.exitCode();
-              command.output =
-                  result
-                      .output()
-                      .replace("192.168.99.", "198.19.0.")
-                      .replaceAll("\\bn1\\b", "cp4")
-                      .replaceAll("\\bn2\\b", "cp5");
-              String last = result.stdout().strip().replaceFirst("(?s).*\n", "");
-              key = command.line.contains("upload-certs") ? last : key;
-              join = command.line.contains("print-join-command") ? last : join;
-            });
+        .thenAccept(result -> {
+          command.endSeconds = seconds(zeroNanos);
+          command.exitCode = result.exitCode();
+          command.output =
+              result
+                  .output()
+                  .replace("192.168.99.", "198.19.0.")
+                  .replaceAll("\\bn1\\b", "cp4")
+                  .replaceAll("\\bn2\\b", "cp5");
+          String last = result.stdout().strip().replaceFirst("(?s).*\n", "");
+          key = command.line.contains("upload-certs") ? last : key;
+          join = command.line.contains("print-join-command") ? last : join;
+        });
   }
 
   private CompletableFuture<Result> type(String node, String line) {

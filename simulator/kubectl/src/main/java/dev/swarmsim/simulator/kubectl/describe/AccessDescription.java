@@ -31,12 +31,11 @@ final class AccessDescription {
     Tree account = text.object();
     List<String> tokens =
         text.related(ApiKind.SECRET)
-            .filter(
-                secret ->
-                    secret
-                        .annotations()
-                        .value("kubernetes.io/service-account.uid")
-                        .equals(account.uid()))
+            .filter(secret ->
+                secret
+                    .annotations()
+                    .value("kubernetes.io/service-account.uid")
+                    .equals(account.uid()))
             .map(Tree::name)
             .toList();
     text.names()
@@ -68,9 +67,8 @@ final class AccessDescription {
         .sorted(
             Comparator.comparing(
                 row -> Description.inBrackets(row.getValue()) + row.getKey().sortKey()))
-        .forEach(
-            row ->
-                text.line(1, row.getKey().cells() + "\t" + Description.inBrackets(row.getValue())));
+        .forEach(row ->
+            text.line(1, row.getKey().cells() + "\t" + Description.inBrackets(row.getValue())));
   }
 
   private static List<Target> targets(Tree rule) {
@@ -97,10 +95,8 @@ final class AccessDescription {
         .tableHead("Kind\tName\tNamespace");
     binding
         .trees("subjects")
-        .forEach(
-            one ->
-                text.line(
-                    1,
-                    String.join("\t", one.text("kind"), one.text("name"), one.text("namespace"))));
+        .forEach(one ->
+            text.line(
+                1, String.join("\t", one.text("kind"), one.text("name"), one.text("namespace"))));
   }
 }

@@ -42,10 +42,9 @@ final class ClusterDescription {
       text.field(
           "LoadBalancer Ingress",
           service.trees("status.loadBalancer.ingress").stream()
-              .map(
-                  one ->
-                      one.text("ip", one.text("hostname"))
-                          + (one.has("ipMode") ? " (" + one.text("ipMode") + ")" : ""))
+              .map(one ->
+                  one.text("ip", one.text("hostname"))
+                      + (one.has("ipMode") ? " (" + one.text("ipMode") + ")" : ""))
               .collect(Collectors.joining(", ")));
     }
     for (Tree port : service.trees("spec.ports")) {
@@ -74,16 +73,12 @@ final class ClusterDescription {
     for (Tree slice : slices) {
       slice.trees("ports").stream()
           .filter(port -> port.text("name").equals(portName))
-          .forEach(
-              port ->
-                  slice.trees("endpoints").stream()
-                      .filter(endpoint -> !endpoint.isOff("conditions.ready"))
-                      .forEach(
-                          endpoint ->
-                              ready.add(
-                                  endpoint.texts("addresses").getFirst()
-                                      + ":"
-                                      + port.number("port"))));
+          .forEach(port ->
+              slice.trees("endpoints").stream()
+                  .filter(endpoint -> !endpoint.isOff("conditions.ready"))
+                  .forEach(endpoint ->
+                      ready.add(
+                          endpoint.texts("addresses").getFirst() + ":" + port.number("port"))));
     }
     if (ready.size() > MAX_ENDPOINTS) {
       return "%s + %d more..."
@@ -122,12 +117,11 @@ final class ClusterDescription {
         .field("Unschedulable", node.flag("spec.unschedulable"));
     text.related(ApiKind.LEASE)
         .filter(lease -> lease.key().equals("kube-node-lease/" + node.name()))
-        .forEach(
-            lease ->
-                text.line(0, "Lease:")
-                    .field(1, "HolderIdentity", lease.text("spec.holderIdentity"))
-                    .field(1, "AcquireTime", "<unset>")
-                    .field(1, "RenewTime", Description.date(lease.text("spec.renewTime"))));
+        .forEach(lease ->
+            text.line(0, "Lease:")
+                .field(1, "HolderIdentity", lease.text("spec.holderIdentity"))
+                .field(1, "AcquireTime", "<unset>")
+                .field(1, "RenewTime", Description.date(lease.text("spec.renewTime"))));
     text.line(0, "Conditions:")
         .line(1, "Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage")
         .line(1, "----\t------\t-----------------\t------------------\t------\t-------");
@@ -203,15 +197,13 @@ final class ClusterDescription {
   private static String shares(Tree node, List<Tree> pods, String resource) {
     long whole = Quantity.parse(node.tree("status.allocatable").text(resource, "0")).millis();
     return Stream.of("requests", "limits")
-        .map(
-            part ->
-                pods.stream()
-                    .flatMap(pod -> Stream.ofNullable(Pods.resources(pod, part).get(resource)))
-                    .reduce(Quantity::plus)
-                    .orElse(Quantity.ZERO))
-        .map(
-            sum ->
-                "%s (%d%%)".formatted(sum, whole == 0 ? 0 : (long) (100.0 * sum.millis() / whole)))
+        .map(part ->
+            pods.stream()
+                .flatMap(pod -> Stream.ofNullable(Pods.resources(pod, part).get(resource)))
+                .reduce(Quantity::plus)
+                .orElse(Quantity.ZERO))
+        .map(sum ->
+            "%s (%d%%)".formatted(sum, whole == 0 ? 0 : (long) (100.0 * sum.millis() / whole)))
         .collect(Collectors.joining("\t"));
   }
 

@@ -111,13 +111,12 @@ final class Description {
         lines.add(key + ":");
         value
             .lines()
-            .forEach(
-                line ->
-                    lines.add(
-                        "  "
-                            + (line.length() > MAX_ANNOTATION - 2
-                                ? line.substring(0, MAX_ANNOTATION - 2) + "..."
-                                : line)));
+            .forEach(line ->
+                lines.add(
+                    "  "
+                        + (line.length() > MAX_ANNOTATION - 2
+                            ? line.substring(0, MAX_ANNOTATION - 2) + "..."
+                            : line)));
       } else {
         lines.add(key + ": " + value);
       }
@@ -139,14 +138,12 @@ final class Description {
     List<Tree> events =
         related(ApiKind.EVENT)
             // A kubelet gives the node's name as its uid, and knows a static pod by another.
-            .filter(
-                event ->
-                    List.of(object.uid(), object.name(), object.annotations().value(Pods.MIRROR))
-                        .contains(event.text("involvedObject.uid")))
-            .filter(
-                event ->
-                    event.has("involvedObject.uid")
-                        && event.text("involvedObject.kind").equals(object.text("kind")))
+            .filter(event ->
+                List.of(object.uid(), object.name(), object.annotations().value(Pods.MIRROR))
+                    .contains(event.text("involvedObject.uid")))
+            .filter(event ->
+                event.has("involvedObject.uid")
+                    && event.text("involvedObject.kind").equals(object.text("kind")))
             .sorted(Comparator.comparing(event -> event.text("lastTimestamp")))
             .toList();
     heading(0, "Events", events.isEmpty());

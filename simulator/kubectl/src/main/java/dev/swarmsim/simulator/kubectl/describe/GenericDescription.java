@@ -17,9 +17,8 @@ final class GenericDescription {
     Tree metadata =
         object
             .tree("metadata")
-            .mapValues(
-                (key, value) ->
-                    key.matches("name|namespace|labels|annotations|managedFields") ? null : value);
+            .mapValues((key, value) ->
+                key.matches("name|namespace|labels|annotations|managedFields") ? null : value);
     fields(text, 0, object.put("metadata", metadata));
     text.events();
   }

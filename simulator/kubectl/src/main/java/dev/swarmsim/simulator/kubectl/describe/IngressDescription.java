@@ -40,10 +40,8 @@ final class IngressDescription {
     for (Tree rule : rules) {
       text.line(1, rule.text("host", "*") + "\t");
       rule.trees("http.paths")
-          .forEach(
-              path ->
-                  text.line(
-                      2, "\t" + path.text("path") + " \t" + backend(text, path.tree("backend"))));
+          .forEach(path ->
+              text.line(2, "\t" + path.text("path") + " \t" + backend(text, path.tree("backend"))));
     }
     if (rules.isEmpty()) {
       text.line(1, "*\t*\t" + fallback);

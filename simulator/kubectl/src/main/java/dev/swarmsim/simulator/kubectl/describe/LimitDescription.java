@@ -42,15 +42,14 @@ final class LimitDescription {
   private static void usage(Description text, int level, Tree quota) {
     quota
         .tree("status.hard")
-        .forEach(
-            (resource, hard) ->
-                text.line(
-                    level,
-                    resource
-                        + "\t"
-                        + or(quota.tree("status.used").value(resource), "0")
-                        + "\t"
-                        + hard));
+        .forEach((resource, hard) ->
+            text.line(
+                level,
+                resource
+                    + "\t"
+                    + or(quota.tree("status.used").value(resource), "0")
+                    + "\t"
+                    + hard));
   }
 
   static void limitRange(Description text) {

@@ -99,16 +99,15 @@ final class PodDescription {
           indent + "Topology Spread Constraints",
           pod.trees("spec.topologySpreadConstraints").stream()
               .sorted(Comparator.comparing(one -> one.text("topologyKey")))
-              .map(
-                  one ->
-                      "%s:%s when max skew %d is exceeded%s"
-                          .formatted(
-                              one.text("topologyKey"),
-                              one.text("whenUnsatisfiable"),
-                              one.number("maxSkew"),
-                              one.has("labelSelector")
-                                  ? " for selector " + Selector.at(one, "labelSelector")
-                                  : ""))
+              .map(one ->
+                  "%s:%s when max skew %d is exceeded%s"
+                      .formatted(
+                          one.text("topologyKey"),
+                          one.text("whenUnsatisfiable"),
+                          one.number("maxSkew"),
+                          one.has("labelSelector")
+                              ? " for selector " + Selector.at(one, "labelSelector")
+                              : ""))
               .toList());
     }
   }
@@ -143,15 +142,14 @@ final class PodDescription {
         words.forEach(word -> Stream.of(word.split("\n", -1)).forEach(line -> text.line(3, line)));
       }
     }
-    status.ifPresent(
-        one -> {
-          state(text, "State", one.tree("state"));
-          if (one.has("lastState.terminated")) {
-            state(text, "Last State", one.tree("lastState"));
-          }
-          text.field(2, "Ready", one.flag("ready") ? "True" : "False")
-              .field(2, "Restart Count", one.number("restartCount"));
-        });
+    status.ifPresent(one -> {
+      state(text, "State", one.tree("state"));
+      if (one.has("lastState.terminated")) {
+        state(text, "Last State", one.tree("lastState"));
+      }
+      text.field(2, "Ready", one.flag("ready") ? "True" : "False")
+          .field(2, "Restart Count", one.number("restartCount"));
+    });
     for (String name : List.of("Limits", "Requests")) {
       Tree amounts = container.tree("resources." + name.toLowerCase(Locale.ROOT));
       if (!amounts.isEmpty()) {
@@ -168,29 +166,25 @@ final class PodDescription {
     text.heading(2, "Mounts", !container.has("volumeMounts"));
     container.trees("volumeMounts").stream()
         .sorted(Comparator.comparing(mount -> mount.text("mountPath")))
-        .forEach(
-            mount ->
-                text.line(
-                    3,
-                    "%s from %s (%s%s)"
-                        .formatted(
-                            mount.text("mountPath"),
-                            mount.text("name"),
-                            mount.flag("readOnly") ? "ro" : "rw",
-                            mount.has("subPath")
-                                ? ",path=\"" + mount.text("subPath") + "\""
-                                : "")));
+        .forEach(mount ->
+            text.line(
+                3,
+                "%s from %s (%s%s)"
+                    .formatted(
+                        mount.text("mountPath"),
+                        mount.text("name"),
+                        mount.flag("readOnly") ? "ro" : "rw",
+                        mount.has("subPath") ? ",path=\"" + mount.text("subPath") + "\"" : "")));
   }
 
   private static void ports(Description text, Tree container, String name, String field) {
     List<String> ports =
         container.trees("ports").stream()
-            .map(
-                port ->
-                    port.number(field)
-                        + "/"
-                        + port.text("protocol")
-                        + (port.has("name") ? " (" + port.text("name") + ")" : ""))
+            .map(port ->
+                port.number(field)
+                    + "/"
+                    + port.text("protocol")
+                    + (port.has("name") ? " (" + port.text("name") + ")" : ""))
             .toList();
     text.field(
         2, ports.size() > 1 ? name + "s" : name, Description.orNone(String.join(", ", ports)));

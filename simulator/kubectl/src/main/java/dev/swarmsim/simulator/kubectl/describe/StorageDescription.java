@@ -37,12 +37,11 @@ final class StorageDescription {
     for (int i = 0; i < terms.size(); i++) {
       List<String> tests =
           terms.get(i).trees("matchExpressions").stream()
-              .map(
-                  one ->
-                      one.text("key")
-                          + " "
-                          + one.text("operator").toLowerCase(Locale.ROOT)
-                          + (one.has("values") ? " " + one.texts("values") : ""))
+              .map(one ->
+                  one.text("key")
+                      + " "
+                      + one.text("operator").toLowerCase(Locale.ROOT)
+                      + (one.has("values") ? " " + one.texts("values") : ""))
               .toList();
       text.list("    Term " + i, tests);
     }
@@ -71,9 +70,8 @@ final class StorageDescription {
           .labels("    VolumeAttributes", spec.tree("csi.volumeAttributes"));
     } else {
       spec.keys().stream()
-          .filter(
-              key ->
-                  spec.get(key) instanceof Tree && !key.matches("capacity|claimRef|nodeAffinity"))
+          .filter(key ->
+              spec.get(key) instanceof Tree && !key.matches("capacity|claimRef|nodeAffinity"))
           .forEach(type -> text.field(2, "Type", type));
     }
   }
@@ -82,10 +80,9 @@ final class StorageDescription {
     Tree claim = text.object();
     List<String> users =
         text.related(ApiKind.POD)
-            .filter(
-                pod ->
-                    pod.namespace().equals(claim.namespace())
-                        && Pods.claims(pod).contains(claim.name()))
+            .filter(pod ->
+                pod.namespace().equals(claim.namespace())
+                    && Pods.claims(pod).contains(claim.name()))
             .map(Tree::name)
             .toList();
     text.names()

@@ -44,11 +44,10 @@ final class WorkloadDescription {
         text.controlled(ApiKind.REPLICA_SET)
             .sorted(Comparator.comparing(set -> set.text("metadata.creationTimestamp")))
             .collect(
-                Collectors.partitioningBy(
-                    set ->
-                        set.tree("spec.template")
-                            .withLabel("pod-template-hash", null)
-                            .equals(object.tree("spec.template"))));
+                Collectors.partitioningBy(set ->
+                    set.tree("spec.template")
+                        .withLabel("pod-template-hash", null)
+                        .equals(object.tree("spec.template"))));
     text.field("OldReplicaSets", sizes(current.get(false)))
         .field("NewReplicaSet", sizes(current.get(true)))
         .events();
@@ -57,11 +56,10 @@ final class WorkloadDescription {
   private static String sizes(List<Tree> sets) {
     return Description.orNone(
         sets.stream()
-            .map(
-                set ->
-                    "%s (%d/%d replicas created)"
-                        .formatted(
-                            set.name(), set.number("status.replicas"), set.number("spec.replicas")))
+            .map(set ->
+                "%s (%d/%d replicas created)"
+                    .formatted(
+                        set.name(), set.number("status.replicas"), set.number("spec.replicas")))
             .collect(Collectors.joining(", ")));
   }
 
@@ -139,11 +137,8 @@ final class WorkloadDescription {
     text.field(
         "Pods Status",
         Stream.of("Running", "Pending", "Succeeded", "Failed")
-            .map(
-                phase ->
-                    Collections.frequency(phases, phase)
-                        + " "
-                        + phase.replace("Pending", "Waiting"))
+            .map(phase ->
+                Collections.frequency(phases, phase) + " " + phase.replace("Pending", "Waiting"))
             .collect(Collectors.joining(" / ")));
     PodDescription.template(text, text.object().tree("spec.template"));
   }
@@ -153,11 +148,9 @@ final class WorkloadDescription {
       text.line(0, "Conditions:").tableHead("Type\tStatus\tReason");
       text.object()
           .trees("status.conditions")
-          .forEach(
-              one ->
-                  text.line(
-                      1,
-                      one.text("type") + " \t" + one.text("status") + "\t" + one.text("reason")));
+          .forEach(one ->
+              text.line(
+                  1, one.text("type") + " \t" + one.text("status") + "\t" + one.text("reason")));
     }
   }
 }

@@ -33,13 +33,12 @@ public final class CustomColumns {
 
   public static List<Tree> columns(CustomType type) {
     return defined(type).stream()
-        .map(
-            column ->
-                column
-                    .without("jsonPath")
-                    .withDefault("priority", 0)
-                    .withDefault("format", "")
-                    .withDefault("description", ""))
+        .map(column ->
+            column
+                .without("jsonPath")
+                .withDefault("priority", 0)
+                .withDefault("format", "")
+                .withDefault("description", ""))
         .toList();
   }
 

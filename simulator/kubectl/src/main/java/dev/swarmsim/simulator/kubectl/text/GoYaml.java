@@ -69,11 +69,10 @@ public final class GoYaml {
         .matcher(key)
         .results()
         .map(part -> part.group())
-        .map(
-            part ->
-                Character.isDigit(part.charAt(0))
-                    ? "2" + (char) part.length() + part
-                    : (Character.isLetter(part.charAt(0)) ? "3" : "1") + part)
+        .map(part ->
+            Character.isDigit(part.charAt(0))
+                ? "2" + (char) part.length() + part
+                : (Character.isLetter(part.charAt(0)) ? "3" : "1") + part)
         .collect(Collectors.joining());
   }
 

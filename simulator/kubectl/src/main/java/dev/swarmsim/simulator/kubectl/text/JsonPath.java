@@ -42,10 +42,9 @@ public final class JsonPath {
     String field = step.group("field") != null ? step.group("field") : step.group("quoted");
     if (step.group("deep") != null) {
       return descendants(value)
-          .flatMap(
-              inner ->
-                  Stream.ofNullable(
-                      inner instanceof Tree tree ? tree.get(field.replace("\\", "")) : null));
+          .flatMap(inner ->
+              Stream.ofNullable(
+                  inner instanceof Tree tree ? tree.get(field.replace("\\", "")) : null));
     } else if (field != null) {
       return Stream.ofNullable(
           value instanceof Tree tree ? tree.get(field.replace("\\", "")) : null);
@@ -63,14 +62,12 @@ public final class JsonPath {
     }
     return items.stream()
         .map(Object.class::cast)
-        .filter(
-            item ->
-                step.group("path") == null
-                    || find(item, step.group("path")).stream()
-                        .anyMatch(
-                            found ->
-                                text(found).equals(step.group("value"))
-                                    == step.group("test").equals("==")));
+        .filter(item ->
+            step.group("path") == null
+                || find(item, step.group("path")).stream()
+                    .anyMatch(found ->
+                        text(found).equals(step.group("value"))
+                            == step.group("test").equals("==")));
   }
 
   /** Returns a value and all values inside it. */

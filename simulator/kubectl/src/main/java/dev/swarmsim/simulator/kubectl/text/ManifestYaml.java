@@ -153,9 +153,8 @@ public final class ManifestYaml {
         };
     event
         .getAnchor()
-        .ifPresent(
-            name ->
-                anchors.put(name.getValue(), new Anchored(value, size - before, deepest - depth)));
+        .ifPresent(name ->
+            anchors.put(name.getValue(), new Anchored(value, size - before, deepest - depth)));
     return value;
   }
 

@@ -68,9 +68,8 @@ public final class LessonJson {
             .put(
                 "evidence",
                 play.evidence().stream()
-                    .map(
-                        timed ->
-                            evidence(timed.evidence()).put("at", micros(timed.atNanos())).build())
+                    .map(timed ->
+                        evidence(timed.evidence()).put("at", micros(timed.atNanos())).build())
                     .toList())
             .put("guesses", play.guesses())
             .put("rightGuesses", play.rightGuesses())
@@ -94,26 +93,24 @@ public final class LessonJson {
         .put(
             "score",
             IntStream.range(0, criteria.size())
-                .mapToObj(
-                    i ->
-                        new JsonObject()
-                            .put("text", criteria.get(i).text())
-                            .put("met", result.met().get(i))
-                            .build())
+                .mapToObj(i ->
+                    new JsonObject()
+                        .put("text", criteria.get(i).text())
+                        .put("met", result.met().get(i))
+                        .build())
                 .toList())
         .put("problems", result.problems().stream().map(LessonProblem::message).toList());
   }
 
   private List<Map<String, Object>> remarks(List<LessonRemark> remarks) {
     return remarks.stream()
-        .map(
-            remark ->
-                withLayers(new JsonObject(), remark.layers())
-                    .put("at", micros(remark.atNanos()))
-                    .put("text", remark.text())
-                    .put("targets", targets(remark.points()))
-                    .putIfAny("beside", remark.beside())
-                    .build())
+        .map(remark ->
+            withLayers(new JsonObject(), remark.layers())
+                .put("at", micros(remark.atNanos()))
+                .put("text", remark.text())
+                .put("targets", targets(remark.points()))
+                .putIfAny("beside", remark.beside())
+                .build())
         .toList();
   }
 

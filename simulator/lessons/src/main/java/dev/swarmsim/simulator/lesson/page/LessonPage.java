@@ -104,9 +104,8 @@ public final class LessonPage {
       JsonObject step = LessonJson.of(play).put("parts", List.of(before, nextPart(drawing, 0)));
       play.stages()
           .swarmDrawing()
-          .ifPresent(
-              swarm ->
-                  step.put("besideParts", List.of(besideBefore.orElseThrow(), nextPart(swarm, 1))));
+          .ifPresent(swarm ->
+              step.put("besideParts", List.of(besideBefore.orElseThrow(), nextPart(swarm, 1))));
       steps.add(step.build());
     }
 
@@ -117,9 +116,8 @@ public final class LessonPage {
       List<?> rows =
           ((List<?>) part.get("rows"))
               .stream()
-                  .filter(
-                      row ->
-                          drawsRaft || !RAFT_ROW.matcher(((Json.Written) row).json()).lookingAt())
+                  .filter(row ->
+                      drawsRaft || !RAFT_ROW.matcher(((Json.Written) row).json()).lookingAt())
                   .toList();
       var kept = new LinkedHashMap<>(part);
       kept.put("rows", rows);

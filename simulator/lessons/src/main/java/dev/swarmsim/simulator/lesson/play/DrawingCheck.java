@@ -36,10 +36,9 @@ final class DrawingCheck {
             remark.facts().stream().map(said -> differing(said.getKey(), said.getValue())))
         .flatMap(Optional::stream)
         .findFirst()
-        .map(
-            text ->
-                new LessonProblem(
-                    remark.line(), "at " + VirtualTimes.clock(remark.atNanos()) + " " + text));
+        .map(text ->
+            new LessonProblem(
+                remark.line(), "at " + VirtualTimes.clock(remark.atNanos()) + " " + text));
   }
 
   private Optional<String> missing(Pointer point) {
@@ -99,10 +98,9 @@ final class DrawingCheck {
     return Optional.ofNullable((Map<?, ?>) drawn.all("visits", micros).get(Integer.toString(port)))
         .map(visits -> DrawnState.number(visits.get("percent")))
         .filter(percent -> all ? percent < 100 : percent == 100 && said.equals(new Value.Count(0)))
-        .map(
-            percent ->
-                "%s is %s, but the drawing shows %d %% of the visitors as served"
-                    .formatted(fact, said, percent));
+        .map(percent ->
+            "%s is %s, but the drawing shows %d %% of the visitors as served"
+                .formatted(fact, said, percent));
   }
 
   private Optional<?> value(Fact fact) {
@@ -133,18 +131,13 @@ final class DrawingCheck {
 
   private long running(Fact.Running fact) {
     return containers()
-        .filter(
-            container ->
-                fact.node().map(node -> container.getKey().startsWith(node + " ")).orElse(true))
-        .filter(
-            container ->
-                fact.service()
-                    .map(
-                        service ->
-                            container
-                                .getKey()
-                                .matches("\\S+ " + Pattern.quote(service) + "\\.[^.]*"))
-                    .orElse(true))
+        .filter(container ->
+            fact.node().map(node -> container.getKey().startsWith(node + " ")).orElse(true))
+        .filter(container ->
+            fact.service()
+                .map(service ->
+                    container.getKey().matches("\\S+ " + Pattern.quote(service) + "\\.[^.]*"))
+                .orElse(true))
         .mapToLong(container -> DrawnState.number(container.getValue()))
         .sum();
   }
@@ -161,11 +154,10 @@ final class DrawingCheck {
   private List<String> members(String role) {
     Map<String, Object> raft = drawn.all("raft", micros);
     return drawn.all("member", micros).keySet().stream()
-        .filter(
-            node ->
-                isUp(node)
-                    && raft.get(node) instanceof Map<?, ?> status
-                    && status.get("role").equals(role))
+        .filter(node ->
+            isUp(node)
+                && raft.get(node) instanceof Map<?, ?> status
+                && status.get("role").equals(role))
         .toList();
   }
 

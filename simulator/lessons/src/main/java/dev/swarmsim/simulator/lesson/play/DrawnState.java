@@ -52,11 +52,10 @@ final class DrawnState {
     var values = new TreeMap<String, Object>();
     tracks
         .getOrDefault(kind, Map.of())
-        .forEach(
-            (key, track) ->
-                Optional.ofNullable(track.floorEntry(micros))
-                    .flatMap(Map.Entry::getValue)
-                    .ifPresent(value -> values.put(key, value)));
+        .forEach((key, track) ->
+            Optional.ofNullable(track.floorEntry(micros))
+                .flatMap(Map.Entry::getValue)
+                .ifPresent(value -> values.put(key, value)));
     return values;
   }
 

@@ -155,11 +155,10 @@ final class LessonActionRunner {
     long startNanos = stage.nowNanos();
     ClaimWatch watch = ClaimWatch.until(stages.of(side.beside()).cluster(), condition);
     when(
-        orTimeout(
-            () -> {
-              stages.catchUp();
-              return watch.isDecided();
-            }),
+        orTimeout(() -> {
+          stages.catchUp();
+          return watch.isDecided();
+        }),
         () -> {
           waitedNanos = stage.nowNanos() - startNanos;
           CheckResult result = watch.end();

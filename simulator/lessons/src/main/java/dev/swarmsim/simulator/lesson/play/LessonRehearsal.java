@@ -73,11 +73,9 @@ public final class LessonRehearsal {
     for (ScriptStep step : lesson.steps()) {
       paths =
           paths.stream()
-              .flatMap(
-                  path ->
-                      IntStream.range(0, Math.max(1, step.choices().size()))
-                          .mapToObj(
-                              choice -> Stream.concat(path.stream(), Stream.of(choice)).toList()))
+              .flatMap(path ->
+                  IntStream.range(0, Math.max(1, step.choices().size()))
+                      .mapToObj(choice -> Stream.concat(path.stream(), Stream.of(choice)).toList()))
               .toList();
     }
     return paths;
@@ -117,9 +115,8 @@ public final class LessonRehearsal {
     for (ScriptStep step : lesson.steps()) {
       step.conditions()
           .flatMap(that -> services.describeMissing(that).stream())
-          .forEach(
-              missing ->
-                  problems.putIfAbsent(step.line(), new LessonProblem(step.line(), missing)));
+          .forEach(missing ->
+              problems.putIfAbsent(step.line(), new LessonProblem(step.line(), missing)));
     }
     return List.copyOf(problems.values());
   }
@@ -134,12 +131,11 @@ public final class LessonRehearsal {
     return lesson.steps().stream()
         .flatMap(step -> step.options().stream())
         .filter(option -> !option.why().isEmpty() && !cameTrue.contains(option))
-        .map(
-            option ->
-                new LessonProblem(
-                    option.line(),
-                    "\"%s\" never came true, so its \"why\" is not shown; the reply to a wrong guess belongs under \"otherwise\""
-                        .formatted(option.text())))
+        .map(option ->
+            new LessonProblem(
+                option.line(),
+                "\"%s\" never came true, so its \"why\" is not shown; the reply to a wrong guess belongs under \"otherwise\""
+                    .formatted(option.text())))
         .toList();
   }
 
@@ -177,18 +173,16 @@ public final class LessonRehearsal {
           .ifPresent(index -> cameTrue.add(play.step().options().get(index)));
       listener.decided(play, drawing);
       play.chosen()
-          .ifPresent(
-              index ->
-                  circumstances.add(
-                      "after the choice \"" + play.step().choices().get(index).text() + "\""));
+          .ifPresent(index ->
+              circumstances.add(
+                  "after the choice \"" + play.step().choices().get(index).text() + "\""));
       String suffix = circumstances.isEmpty() ? "" : " (" + String.join(", ", circumstances) + ")";
       found.forEach(
           problem -> problems.add(new LessonProblem(problem.line(), problem.message() + suffix)));
       stage.runFor(readingNanos);
       play.problemsSinceResult()
-          .forEach(
-              problem ->
-                  problems.add(new LessonProblem(problem.line(), problem.message() + suffix)));
+          .forEach(problem ->
+              problems.add(new LessonProblem(problem.line(), problem.message() + suffix)));
       play.next();
     }
     return problems;
@@ -200,9 +194,8 @@ public final class LessonRehearsal {
     drawn.update(drawing);
     play.stages().swarmDrawing().ifPresent(drawnBeside::update);
     return play.drainRemarks().stream()
-        .flatMap(
-            remark ->
-                new DrawingCheck(remark.beside() ? drawnBeside : drawn, remark).problem().stream())
+        .flatMap(remark ->
+            new DrawingCheck(remark.beside() ? drawnBeside : drawn, remark).problem().stream())
         .toList();
   }
 
@@ -225,11 +218,10 @@ public final class LessonRehearsal {
           new LessonProblem(play.step().line(), "the goal already holds before the task is done"));
     }
     play.missedStop()
-        .ifPresent(
-            stop ->
-                problems.add(
-                    new LessonProblem(
-                        stop.beat().line(), "the step ends before the moment of this stop")));
+        .ifPresent(stop ->
+            problems.add(
+                new LessonProblem(
+                    stop.beat().line(), "the step ends before the moment of this stop")));
     return problems;
   }
 }

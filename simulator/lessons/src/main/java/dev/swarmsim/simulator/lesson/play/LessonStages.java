@@ -30,25 +30,23 @@ public final class LessonStages {
     this.swarm =
         Optional.of(lesson.scenario())
             .filter(scenario -> lesson.both())
-            .map(
-                scenario ->
-                    Orchestrators.open(
-                        scenario.runBy(OrchestratorProfile.SWARM),
-                        RunSettings.DEFAULT.withSeed(seed),
-                        main.beganNanos()));
+            .map(scenario ->
+                Orchestrators.open(
+                    scenario.runBy(OrchestratorProfile.SWARM),
+                    RunSettings.DEFAULT.withSeed(seed),
+                    main.beganNanos()));
     this.swarmDrawing = swarm.map(stage -> new DiagramRecorder(main.beganNanos()));
-    swarm.ifPresent(
-        stage -> {
-          stage.watchedBy(swarmDrawing.orElseThrow());
-          main.afterEachEvent(this::catchUp);
-          main.watchedBy(
-              new ClusterObserver() {
-                @Override
-                public void faultBegan(FaultBegan began) {
-                  repeat(began, stage);
-                }
-              });
-        });
+    swarm.ifPresent(stage -> {
+      stage.watchedBy(swarmDrawing.orElseThrow());
+      main.afterEachEvent(this::catchUp);
+      main.watchedBy(
+          new ClusterObserver() {
+            @Override
+            public void faultBegan(FaultBegan began) {
+              repeat(began, stage);
+            }
+          });
+    });
   }
 
   /** Advances the swarm to the time of the lesson's cluster. */

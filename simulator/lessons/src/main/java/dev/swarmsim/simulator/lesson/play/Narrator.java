@@ -72,10 +72,9 @@ final class Narrator {
     layers = beat.layers().or(() -> layers);
     beat.holds()
         .filter(claim -> !claim.holds(facts))
-        .ifPresent(
-            claim ->
-                problems.accept(
-                    new LessonProblem(beat.line(), "does not hold: " + claim.explain(facts))));
+        .ifPresent(claim ->
+            problems.accept(
+                new LessonProblem(beat.line(), "does not hold: " + claim.explain(facts))));
     var used = new LinkedHashSet<Fact>();
     new TreeMap<>(beat.text().facts()).values().forEach(value -> value.addFacts(used));
     Stream.concat(because.stream(), beat.holds().stream())
@@ -87,11 +86,10 @@ final class Narrator {
             beat.text().fill(facts, waitedNanos.getAsLong(), who),
             beat.points().stream()
                 .map(point -> point.resolved(facts, who))
-                .map(
-                    point ->
-                        beat.beside() && point.kind() == Pointer.Kind.NODE
-                            ? new Pointer(point.kind(), stage.nodeName(point.name()))
-                            : point)
+                .map(point ->
+                    beat.beside() && point.kind() == Pointer.Kind.NODE
+                        ? new Pointer(point.kind(), stage.nodeName(point.name()))
+                        : point)
                 .toList(),
             layers,
             used.stream().map(fact -> Map.entry(fact, fact.read(facts))).toList(),

@@ -29,11 +29,10 @@ final class QuorumArithmetic {
     searched.addAll(lines);
     return new Evidence.Picture(
         stage.nodes().stream()
-            .filter(
-                node ->
-                    node.up()
-                        || facts.managers() == 0
-                        || facts.node(node.name()) != Facts.NodeState.NONE)
+            .filter(node ->
+                node.up()
+                    || facts.managers() == 0
+                    || facts.node(node.name()) != Facts.NodeState.NONE)
             .toList(),
         lines,
         searched);

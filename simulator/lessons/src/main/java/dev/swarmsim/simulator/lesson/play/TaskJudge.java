@@ -37,9 +37,8 @@ final class TaskJudge {
     this.solution =
         task.stream()
             .flatMap(one -> one.solution().stream())
-            .flatMap(
-                action ->
-                    action instanceof LessonAction.Run run ? Stream.of(run.step()) : Stream.empty())
+            .flatMap(action ->
+                action instanceof LessonAction.Run run ? Stream.of(run.step()) : Stream.empty())
             .toList();
     this.targets = faults().flatMap(fault -> targets(fault).stream()).distinct().toList();
   }
@@ -155,16 +154,13 @@ final class TaskJudge {
     var sentences = new ArrayList<String>();
     faults
         .filter(fault -> fault instanceof NodeFault.Crash || fault instanceof NodeFault.Restart)
-        .forEach(
-            fault -> {
-              boolean crash = fault instanceof NodeFault.Crash;
-              targets(fault).stream()
-                  .filter(node -> stage.facts().up(node.name()) == crash)
-                  .forEach(
-                      node ->
-                          sentences.add(
-                              node.name() + (crash ? " is still running." : " is still off.")));
-            });
+        .forEach(fault -> {
+          boolean crash = fault instanceof NodeFault.Crash;
+          targets(fault).stream()
+              .filter(node -> stage.facts().up(node.name()) == crash)
+              .forEach(node ->
+                  sentences.add(node.name() + (crash ? " is still running." : " is still off.")));
+        });
     return String.join(" ", sentences);
   }
 
@@ -194,9 +190,8 @@ final class TaskJudge {
 
   private Stream<DockerWords> commands() {
     return solution.stream()
-        .flatMap(
-            step ->
-                step.action() instanceof Action.Command command ? lines(command) : Stream.empty())
+        .flatMap(step ->
+            step.action() instanceof Action.Command command ? lines(command) : Stream.empty())
         .map(DockerWords::of);
   }
 

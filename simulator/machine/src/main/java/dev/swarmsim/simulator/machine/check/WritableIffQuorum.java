@@ -222,11 +222,9 @@ final class WritableIffQuorum implements RaftCheck {
       return earliestNanos;
     }
     return Stream.concat(Stream.of(earliestNanos), clearNanos.values().stream().sorted())
-        .filter(
-            time ->
-                isMajorityLinked(
-                    (one, other) ->
-                        clearNanos.getOrDefault(one + " " + other, Long.MAX_VALUE) <= time))
+        .filter(time ->
+            isMajorityLinked(
+                (one, other) -> clearNanos.getOrDefault(one + " " + other, Long.MAX_VALUE) <= time))
         .findFirst()
         .orElse(links.nowNanos());
   }

@@ -100,10 +100,9 @@ public final class DiskInjector {
   /** Returns the files of a machine's Raft log. */
   private List<String> log(String name) {
     return infrastructure.node(name).logDirectory().stream()
-        .flatMap(
-            directory ->
-                infrastructure.machine(name).disk().paths().stream()
-                    .filter(path -> path.startsWith(directory + "/")))
+        .flatMap(directory ->
+            infrastructure.machine(name).disk().paths().stream()
+                .filter(path -> path.startsWith(directory + "/")))
         .toList();
   }
 
@@ -166,11 +165,10 @@ public final class DiskInjector {
     for (String name : names) {
       DiskFaultState state = infrastructure.machine(name).disk().faults();
       state.misdirect(infrastructure.randomNow("misdirect", name));
-      injection.watch(
-          () ->
-              state.misdirected().isEmpty()
-                  ? List.of()
-                  : List.of(new FaultEffect.Misdirected(name, state.misdirected())));
+      injection.watch(() ->
+          state.misdirected().isEmpty()
+              ? List.of()
+              : List.of(new FaultEffect.Misdirected(name, state.misdirected())));
     }
     return injection;
   }

@@ -67,18 +67,15 @@ public record FilterInjector(Infrastructure infrastructure) {
   private void watch(PacketRule rule, Injection injection, Exposure exposure, String ends) {
     Optional<String> atStart = exposure.to(rule);
     injection.count(rule::dropped, Dropped::new);
-    injection.watch(
-        () ->
-            rule.dropped() > 0 || infrastructure.nowNanos() == rule.sinceNanos()
-                ? List.of()
-                : atStart.or(() -> exposure.to(rule)).<FaultEffect>map(Exposed::new).stream()
-                    .toList());
-    injection.onEnd(
-        () -> {
-          infrastructure.network().filters().remove(rule);
-          injection.log(ends);
-          infrastructure.changed();
-        });
+    injection.watch(() ->
+        rule.dropped() > 0 || infrastructure.nowNanos() == rule.sinceNanos()
+            ? List.of()
+            : atStart.or(() -> exposure.to(rule)).<FaultEffect>map(Exposed::new).stream().toList());
+    injection.onEnd(() -> {
+      infrastructure.network().filters().remove(rule);
+      injection.log(ends);
+      infrastructure.changed();
+    });
     infrastructure.changed();
   }
 }

@@ -316,15 +316,14 @@ public final class LinkInjector {
     long startNanos = infrastructure.nowNanos();
     boolean atStart = software.connectsContainers(cut);
     var injection = new Injection(infrastructure);
-    injection.watch(
-        () -> {
-          List<FaultEffect> effects = traffic.get();
-          return effects.isEmpty()
-                  && infrastructure.nowNanos() > startNanos
-                  && (atStart || software.connectsContainers(cut))
-              ? List.of(new FaultEffect.ContainersCutOff())
-              : effects;
-        });
+    injection.watch(() -> {
+      List<FaultEffect> effects = traffic.get();
+      return effects.isEmpty()
+              && infrastructure.nowNanos() > startNanos
+              && (atStart || software.connectsContainers(cut))
+          ? List.of(new FaultEffect.ContainersCutOff())
+          : effects;
+    });
     return injection;
   }
 

@@ -144,13 +144,12 @@ final class LinkStates {
 
   private int heal(Predicate<String> ends, LinkSet within) {
     LinkSet freed = none();
-    cutByFault.forEach(
-        (fault, links) -> {
-          if (ends.test(fault)) {
-            freed.addAll(links.intersection(within));
-            links.removeAll(within);
-          }
-        });
+    cutByFault.forEach((fault, links) -> {
+      if (ends.test(fault)) {
+        freed.addAll(links.intersection(within));
+        links.removeAll(within);
+      }
+    });
     cutByFault.values().removeIf(LinkSet::isEmpty);
     LinkSet touched = none().addAll(freed);
     cutByFault.values().forEach(freed::removeAll);

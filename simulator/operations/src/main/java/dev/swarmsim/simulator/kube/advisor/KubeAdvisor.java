@@ -43,17 +43,13 @@ public final class KubeAdvisor implements Advisor<KubeRehearsal, Tree> {
   public List<String> notes(ScenarioSpec cluster) {
     var notes = new ArrayList<String>();
     ClusterFile.of(cluster)
-        .ifPresent(
-            file -> {
-              notes.add(
-                  "Simulated on the cluster as imported at " + file.capture().captured() + ".");
-              file.notes().stream()
-                  .filter(
-                      note ->
-                          !note.endsWith(HiddenValues.NOTE_ENDING)
-                              || !file.capture().hidden().canCompare())
-                  .forEach(note -> notes.add("Import: " + note));
-            });
+        .ifPresent(file -> {
+          notes.add("Simulated on the cluster as imported at " + file.capture().captured() + ".");
+          file.notes().stream()
+              .filter(note ->
+                  !note.endsWith(HiddenValues.NOTE_ENDING) || !file.capture().hidden().canCompare())
+              .forEach(note -> notes.add("Import: " + note));
+        });
     return notes;
   }
 

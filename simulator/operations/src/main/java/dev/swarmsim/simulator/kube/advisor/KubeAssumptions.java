@@ -36,19 +36,16 @@ final class KubeAssumptions {
       if (form == AssumptionForm.NONE || form == AssumptionForm.UNSAVED) {
         ApiKind kind =
             ImportedKinds.named(subject)
-                .orElseThrow(
-                    () ->
-                        new RehearsalException(
-                            "import reads no kind \"%s\"%s"
-                                .formatted(
-                                    subject,
-                                    Suggestions.nearest(
-                                            subject,
-                                            ImportedKinds.ALL.stream()
-                                                .map(ApiKind::plural)
-                                                .toList())
-                                        .map(near -> "; did you mean " + near + "?")
-                                        .orElse(""))));
+                .orElseThrow(() ->
+                    new RehearsalException(
+                        "import reads no kind \"%s\"%s"
+                            .formatted(
+                                subject,
+                                Suggestions.nearest(
+                                        subject,
+                                        ImportedKinds.ALL.stream().map(ApiKind::plural).toList())
+                                    .map(near -> "; did you mean " + near + "?")
+                                    .orElse(""))));
         if (form == AssumptionForm.NONE
             && file.filter(one -> !one.capture().knows(kind) && one.lacksSome(kind)).isPresent()) {
           throw new RehearsalException(
@@ -73,36 +70,31 @@ final class KubeAssumptions {
 
   static ScenarioSpec prepare(ScenarioSpec cluster, UserAssumptions assumptions, CopyNeeds needs) {
     return ClusterFile.of(cluster)
-        .flatMap(
-            file -> {
-              // A scenario's steps, faults and programs may need any container.
-              boolean lazy =
-                  !needs.whole()
-                      && file.capture().all(ApiKind.POD).size() > MAX_EAGER_PODS
-                      && cluster.steps().isEmpty()
-                      && cluster.containers().equals(file.spec(cluster.name()).containers());
-              return Optional.of(standIns(file, assumptions, lazy))
-                  .filter(some -> !some.equals(StandIns.NONE))
-                  .map(
-                      some ->
-                          needs
-                              .node()
-                              .filter(any -> lazy)
-                              .map(node -> file.around(node, some))
-                              .orElseGet(() -> file.with(some)));
-            })
-        .map(
-            file -> {
-              ClusterLayout layout = ClusterLayout.of(file);
-              layout
-                  .problem()
-                  .ifPresent(
-                      problem -> {
-                        throw new RehearsalException(
-                            "with all node groups at their maximum, " + problem);
-                      });
-              return cluster.but().cluster(layout).build();
-            })
+        .flatMap(file -> {
+          // A scenario's steps, faults and programs may need any container.
+          boolean lazy =
+              !needs.whole()
+                  && file.capture().all(ApiKind.POD).size() > MAX_EAGER_PODS
+                  && cluster.steps().isEmpty()
+                  && cluster.containers().equals(file.spec(cluster.name()).containers());
+          return Optional.of(standIns(file, assumptions, lazy))
+              .filter(some -> !some.equals(StandIns.NONE))
+              .map(some ->
+                  needs
+                      .node()
+                      .filter(any -> lazy)
+                      .map(node -> file.around(node, some))
+                      .orElseGet(() -> file.with(some)));
+        })
+        .map(file -> {
+          ClusterLayout layout = ClusterLayout.of(file);
+          layout
+              .problem()
+              .ifPresent(problem -> {
+                throw new RehearsalException("with all node groups at their maximum, " + problem);
+              });
+          return cluster.but().cluster(layout).build();
+        })
         .orElse(cluster);
   }
 
@@ -119,29 +111,25 @@ final class KubeAssumptions {
             .map(ApiKind::kind);
     return new StandIns(
         Stream.concat(file.foreignParts().controllers().stream(), unsaved)
-            .filter(
-                kind ->
-                    assumptions.stated(AssumptionForm.REPLACES).stream()
-                        .anyMatch(KubeUnknowns.naming(kind)))
+            .filter(kind ->
+                assumptions.stated(AssumptionForm.REPLACES).stream()
+                    .anyMatch(KubeUnknowns.naming(kind)))
             .toList(),
         capture.all(ApiKind.BUDGET).stream()
-            .filter(
-                budget ->
-                    KubeUnknowns.operatorOf(budget)
-                        .filter(
-                            kind ->
-                                assumptions.use(AssumptionForm.LIFTS, KubeUnknowns.naming(kind)))
-                        .isPresent())
+            .filter(budget ->
+                KubeUnknowns.operatorOf(budget)
+                    .filter(
+                        kind -> assumptions.use(AssumptionForm.LIFTS, KubeUnknowns.naming(kind)))
+                    .isPresent())
             .map(Tree::key)
             .toList(),
         capture.objects().values().stream()
             .flatMap(List::stream)
             .flatMap(object -> object.texts(Owners.FINALIZERS).stream())
             .distinct()
-            .filter(
-                name ->
-                    KubeUnknowns.isForeignFinalizer(name)
-                        && assumptions.use(AssumptionForm.FINALIZER, one -> one.names(name)))
+            .filter(name ->
+                KubeUnknowns.isForeignFinalizer(name)
+                    && assumptions.use(AssumptionForm.FINALIZER, one -> one.names(name)))
             .toList(),
         groups,
         lazy);

@@ -78,11 +78,10 @@ final class AuditedKube {
         object -> ClusterFile.of(run.scenario()).orElseThrow().hasUid(object.uid());
     this.lasting =
         lasting(state)
-            .filter(
-                one ->
-                    unknowns.unread().knows(ApiKind.POD, one.namespace())
-                        || !isSaved.test(state.object(one))
-                        || state.pods(one).stream().allMatch(isSaved))
+            .filter(one ->
+                unknowns.unread().knows(ApiKind.POD, one.namespace())
+                    || !isSaved.test(state.object(one))
+                    || state.pods(one).stream().allMatch(isSaved))
             .toList();
     this.namesakes =
         state.workloads().stream()
@@ -198,14 +197,12 @@ final class AuditedKube {
   private static Stream<KubeWorkload> lasting(KubeState state) {
     return state.workloads().stream()
         .filter(state::isSteady)
-        .filter(
-            one ->
-                state.pods(one).stream()
-                    .noneMatch(
-                        pod ->
-                            PlacementModel.isPlaceholder(pod)
-                                || (one.is(ApiKind.POD)
-                                    && !pod.text("spec.restartPolicy").equals("Always"))));
+        .filter(one ->
+            state.pods(one).stream()
+                .noneMatch(pod ->
+                    PlacementModel.isPlaceholder(pod)
+                        || (one.is(ApiKind.POD)
+                            && !pod.text("spec.restartPolicy").equals("Always"))));
   }
 
   /** Applies a rule to each lasting workload that has a ready pod and is no daemon set. */
@@ -228,10 +225,9 @@ final class AuditedKube {
   /** Returns the live nodes that take new pods with the tolerations of this one. */
   List<Tree> open(Tree pod) {
     return liveNodes.stream()
-        .filter(
-            node ->
-                !node.flag("spec.unschedulable")
-                    && Nodes.tolerates(pod.tree("spec"), Nodes.taints(node)))
+        .filter(node ->
+            !node.flag("spec.unschedulable")
+                && Nodes.tolerates(pod.tree("spec"), Nodes.taints(node)))
         .toList();
   }
 
@@ -303,15 +299,14 @@ final class AuditedKube {
   /** Returns the doubts about some kinds, as far as the namespaces with pods have them. */
   List<String> unread(ApiKind... kinds) {
     return Stream.of(kinds)
-        .flatMap(
-            kind ->
-                kind == ApiKind.POD || !kind.isNamespaced() || lasting.isEmpty()
-                    ? unknowns.unread().anywhere(kind).stream()
-                    : lasting()
-                        .map(KubeWorkload::namespace)
-                        .distinct()
-                        .flatMap(namespace -> unknowns.unread().in(namespace, kind).stream())
-                        .limit(1))
+        .flatMap(kind ->
+            kind == ApiKind.POD || !kind.isNamespaced() || lasting.isEmpty()
+                ? unknowns.unread().anywhere(kind).stream()
+                : lasting()
+                    .map(KubeWorkload::namespace)
+                    .distinct()
+                    .flatMap(namespace -> unknowns.unread().in(namespace, kind).stream())
+                    .limit(1))
         .toList();
   }
 
@@ -338,16 +333,15 @@ final class AuditedKube {
     return Stream.concat(KubeWorkload.KINDS.stream(), Stream.of(ApiKind.POD, ApiKind.CLAIM))
         .flatMap(kind -> state.objects().find(kind, subject).stream())
         .findFirst()
-        .or(
-            () ->
-                ImportedKinds.named(
-                        subject
-                            .substring(dot + 1)
-                            .replace("budget", "pdb")
-                            .replace("autoscaler", "hpa")
-                            .replace("claim", "pvc"))
-                    .filter(any -> dot > 0)
-                    .flatMap(kind -> state.objects().find(kind, subject.substring(0, dot))))
+        .or(() ->
+            ImportedKinds.named(
+                    subject
+                        .substring(dot + 1)
+                        .replace("budget", "pdb")
+                        .replace("autoscaler", "hpa")
+                        .replace("claim", "pvc"))
+                .filter(any -> dot > 0)
+                .flatMap(kind -> state.objects().find(kind, subject.substring(0, dot))))
         .orElse(Tree.EMPTY);
   }
 
@@ -357,13 +351,11 @@ final class AuditedKube {
     String namespace = words.contains("-n") ? words.get(words.indexOf("-n") + 1) : "";
     return ImportedKinds.named(named[0])
         .filter(any -> named.length == 2)
-        .map(
-            kind ->
-                state
-                    .objects()
-                    .find(kind, namespace, named[1])
-                    .orElseGet(
-                        () -> webhooks.getOrDefault(kind.kind() + "/" + named[1], Tree.EMPTY)))
+        .map(kind ->
+            state
+                .objects()
+                .find(kind, namespace, named[1])
+                .orElseGet(() -> webhooks.getOrDefault(kind.kind() + "/" + named[1], Tree.EMPTY)))
         .orElse(Tree.EMPTY);
   }
 
@@ -377,13 +369,12 @@ final class AuditedKube {
     return isNode(loss)
         ? List.of()
         : touched.stream()
-            .filter(
-                zone ->
-                    covers(
-                        loss,
-                        liveNodes.stream()
-                            .filter(node -> state.label(node, "zone").equals(Optional.of(zone)))
-                            .toList()))
+            .filter(zone ->
+                covers(
+                    loss,
+                    liveNodes.stream()
+                        .filter(node -> state.label(node, "zone").equals(Optional.of(zone)))
+                        .toList()))
             .toList();
   }
 

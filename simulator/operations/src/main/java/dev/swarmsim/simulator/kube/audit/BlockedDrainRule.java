@@ -60,11 +60,10 @@ final class BlockedDrainRule {
             .objects()
             .selected(ApiKind.POD, budget.namespace(), Selector.at(budget, "spec.selector"))
             .stream()
-            .filter(
-                pod ->
-                    Pods.phase(pod).equals("Running")
-                        && !pod.isDeleting()
-                        && state.isUp(Pods.node(pod)))
+            .filter(pod ->
+                Pods.phase(pod).equals("Running")
+                    && !pod.isDeleting()
+                    && state.isUp(Pods.node(pod)))
             .filter(
                 pod -> !KubeWorkload.isMirror(pod) && !state.workload(pod).is(ApiKind.DAEMON_SET))
             .toList();
@@ -162,14 +161,12 @@ final class BlockedDrainRule {
     }
     cluster.webhooks().stream()
         .flatMap(one -> one.trees("webhooks").stream())
-        .filter(
-            hook ->
-                hook.trees("rules").stream()
-                    .anyMatch(rule -> rule.texts("resources").contains("pods/eviction")))
-        .filter(
-            hook ->
-                new Webhooks(state.objects())
-                    .selects(hook, "CREATE", ApiKind.POD.resource(), "eviction", List.of(pod)))
+        .filter(hook ->
+            hook.trees("rules").stream()
+                .anyMatch(rule -> rule.texts("resources").contains("pods/eviction")))
+        .filter(hook ->
+            new Webhooks(state.objects())
+                .selects(hook, "CREATE", ApiKind.POD.resource(), "eviction", List.of(pod)))
         .forEach(hook -> cluster.unknowns().ofEvictions(hook).ifPresent(doubts::add));
     String text = "The budget %s %s.".formatted(budget.key(), blockade.cause());
     return new Weakness(KubeAuditRule.DRAIN_BLOCKED, Severity.HIGH, budget.key(), text, trial)

@@ -148,13 +148,12 @@ public enum KubeAuditRule implements AuditRule {
   static List<Weakness> suspects(AuditedKube cluster) {
     return Arrays.stream(values())
         .filter(rule -> rule == QUORUM || cluster.state().hasQuorum())
-        .flatMap(
-            rule ->
-                Stream.concat(
-                    rule.finder
-                        .apply(cluster)
-                        .map(one -> ManagedObjects.withoutTheirFixes(cluster, one)),
-                    rule.unexamined(rule.lacking(cluster))))
+        .flatMap(rule ->
+            Stream.concat(
+                rule.finder
+                    .apply(cluster)
+                    .map(one -> ManagedObjects.withoutTheirFixes(cluster, one)),
+                rule.unexamined(rule.lacking(cluster))))
         .sorted(
             Comparator.comparing((Weakness one) -> !one.isDecided())
                 .thenComparing(Weakness::severity))

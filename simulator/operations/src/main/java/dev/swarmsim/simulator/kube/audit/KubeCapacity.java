@@ -98,14 +98,13 @@ final class KubeCapacity {
           .ifPresent(
               loss -> affected.computeIfAbsent(loss, first -> new LinkedHashSet<>()).add(workload));
     }
-    affected.forEach(
-        (loss, workloads) ->
-            counter
-                .without(
-                    loss.nodes(),
-                    PodTraits::isReplaced,
-                    missing -> countAfter(loss, workloads, missing))
-                .forEach(this::keepIfWorse));
+    affected.forEach((loss, workloads) ->
+        counter
+            .without(
+                loss.nodes(),
+                PodTraits::isReplaced,
+                missing -> countAfter(loss, workloads, missing))
+            .forEach(this::keepIfWorse));
     var counted = new HashMap<Object, ReplicaCounter.Vacancy>();
     var fits = new ArrayList<CapacityReport.WorkloadFit>();
     for (KubeWorkload workload : samples.keySet()) {
@@ -194,21 +193,19 @@ final class KubeCapacity {
   private static List<Loss<Tree>> failures(AuditedKube cluster) {
     Stream<Loss<Tree>> largest =
         Stream.of("cpu", "memory")
-            .flatMap(
-                resource ->
-                    cluster.liveNodes().stream()
-                        .filter(node -> Nodes.taints(node).isEmpty())
-                        .map(cluster::lossOf)
-                        .filter(cluster::keepsQuorum)
-                        .max(
-                            Comparator.comparing(
-                                loss ->
-                                    Quantity.parse(
-                                        loss.nodes()
-                                            .getFirst()
-                                            .tree("status.allocatable")
-                                            .value(resource))))
-                        .stream());
+            .flatMap(resource ->
+                cluster.liveNodes().stream()
+                    .filter(node -> Nodes.taints(node).isEmpty())
+                    .map(cluster::lossOf)
+                    .filter(cluster::keepsQuorum)
+                    .max(
+                        Comparator.comparing(loss ->
+                            Quantity.parse(
+                                loss.nodes()
+                                    .getFirst()
+                                    .tree("status.allocatable")
+                                    .value(resource))))
+                    .stream());
     return Stream.concat(cluster.zones().stream().filter(cluster::keepsQuorum), largest)
         .distinct()
         .toList();
@@ -254,10 +251,9 @@ final class KubeCapacity {
     List<Tree> pods =
         state.objects().podsOn(node.name()).stream().filter(pod -> !Pods.isFinished(pod)).toList();
     var requested = new TreeMap<>(Map.of("cpu", Quantity.ZERO, "memory", Quantity.ZERO));
-    pods.forEach(
-        pod ->
-            Pods.resources(pod, "requests")
-                .forEach((name, amount) -> requested.merge(name, amount, Quantity::plus)));
+    pods.forEach(pod ->
+        Pods.resources(pod, "requests")
+            .forEach((name, amount) -> requested.merge(name, amount, Quantity::plus)));
     Tree total = node.tree("status.allocatable");
     return new CapacityReport.NodeShare(
         node.name(),
@@ -284,24 +280,23 @@ final class KubeCapacity {
             .map(term -> Selector.at(term, "labelSelector"))
             .toList();
     var shapes = new HashMap<KubeWorkload, Object>();
-    pods.forEach(
-        (workload, pod) -> {
-          boolean own =
-              Stream.of("affinity.podAffinity" + required, "affinity.podAntiAffinity" + required)
-                      .anyMatch(pod.tree("spec")::has)
-                  || pod.trees("spec.topologySpreadConstraints").stream()
-                      .anyMatch(one -> one.text("whenUnsatisfiable").equals("DoNotSchedule"))
-                  || !Pods.claims(pod).isEmpty()
-                  || repelled.stream().anyMatch(selector -> selector.matches(pod.labels()));
-          shapes.put(
-              workload,
-              own
-                  ? workload
-                  : List.of(
-                      AuditedKube.selectors(pod),
-                      Pods.resources(pod, "requests"),
-                      PodHostPort.of(pod)));
-        });
+    pods.forEach((workload, pod) -> {
+      boolean own =
+          Stream.of("affinity.podAffinity" + required, "affinity.podAntiAffinity" + required)
+                  .anyMatch(pod.tree("spec")::has)
+              || pod.trees("spec.topologySpreadConstraints").stream()
+                  .anyMatch(one -> one.text("whenUnsatisfiable").equals("DoNotSchedule"))
+              || !Pods.claims(pod).isEmpty()
+              || repelled.stream().anyMatch(selector -> selector.matches(pod.labels()));
+      shapes.put(
+          workload,
+          own
+              ? workload
+              : List.of(
+                  AuditedKube.selectors(pod),
+                  Pods.resources(pod, "requests"),
+                  PodHostPort.of(pod)));
+    });
     return shapes;
   }
 }

@@ -240,11 +240,9 @@ public final class KubeCopy implements AuditedCopy {
     List<Harm> harms = new KubeObservations(run, watch).harms();
     harms.stream()
         .filter(harm -> Threshold.CHECK.fails(harm) || harm.concernsFiles())
-        .forEach(
-            harm ->
-                effects.add(
-                    new SideEffect.Damage(
-                        audited().subject(harm.subject()), harm.reason().cause())));
+        .forEach(harm ->
+            effects.add(
+                new SideEffect.Damage(audited().subject(harm.subject()), harm.reason().cause())));
     for (WorkloadImpact impact : watch.impacts()) {
       if (!impact.stopped().isEmpty() && !impact.workload().isJob()) {
         String gap = impact.hasGap() ? impact.lowPoint() : "";

@@ -156,13 +156,12 @@ final class KubeEveryday implements EverydayEvents {
     scalers
         .keySet()
         .removeIf(one -> !state.object(one).has("spec.replicas") || state.ready(one).isEmpty());
-    scalers.forEach(
-        (workload, scaler) -> {
-          if (scaler.count("spec.minReplicas") < state.desired(workload)
-              && cluster.liveNodes().size() > 1) {
-            events.add(Event.of(Event.Kind.MINIMUM, workload.subject()));
-          }
-        });
+    scalers.forEach((workload, scaler) -> {
+      if (scaler.count("spec.minReplicas") < state.desired(workload)
+          && cluster.liveNodes().size() > 1) {
+        events.add(Event.of(Event.Kind.MINIMUM, workload.subject()));
+      }
+    });
     List<Harm.Subject> growing =
         within(
             MAX_NEW_PODS,

@@ -86,23 +86,21 @@ final class KubectlRemedies {
         command(object, "scale", "--replicas", Integer.toString(replicas))
             .inSource(inManifest(object, "set spec.replicas: " + replicas));
     return cluster.state().objects().in(ApiKind.AUTOSCALER, workload.namespace()).stream()
-        .filter(
-            one ->
-                one.text("spec.scaleTargetRef.kind").equals(workload.kind())
-                    && one.text("spec.scaleTargetRef.name").equals(workload.name()))
+        .filter(one ->
+            one.text("spec.scaleTargetRef.kind").equals(workload.kind())
+                && one.text("spec.scaleTargetRef.name").equals(workload.name()))
         .findFirst()
-        .map(
-            scaler -> {
-              boolean down = replicas < object.count("spec.replicas");
-              int min = down ? Math.min(replicas, scaler.count("spec.minReplicas")) : replicas;
-              int max = down ? replicas : Math.max(replicas, scaler.count("spec.maxReplicas"));
-              Remedy bounds =
-                  patch(
-                      scaler,
-                      Tree.of("spec", Tree.of("minReplicas", min, "maxReplicas", max)),
-                      "set spec.minReplicas: %s and maxReplicas: %s".formatted(min, max));
-              return bounds.then(scale).inSource(bounds.source());
-            })
+        .map(scaler -> {
+          boolean down = replicas < object.count("spec.replicas");
+          int min = down ? Math.min(replicas, scaler.count("spec.minReplicas")) : replicas;
+          int max = down ? replicas : Math.max(replicas, scaler.count("spec.maxReplicas"));
+          Remedy bounds =
+              patch(
+                  scaler,
+                  Tree.of("spec", Tree.of("minReplicas", min, "maxReplicas", max)),
+                  "set spec.minReplicas: %s and maxReplicas: %s".formatted(min, max));
+          return bounds.then(scale).inSource(bounds.source());
+        })
         .orElse(scale)
         .changing(cluster.subject(workload));
   }
@@ -123,14 +121,11 @@ final class KubectlRemedies {
     return !PodLevels.rolls(object) || PodTraits.diskClaim(cluster.state(), workload).isPresent()
         ? List.of()
         : Stream.of("ScheduleAnyway", "DoNotSchedule")
-            .map(
-                policy ->
-                    set(
-                        object,
-                        POD + "topologySpreadConstraints",
-                        keys.stream()
-                            .map(key -> constraint(workload, object, key, policy))
-                            .toList()))
+            .map(policy ->
+                set(
+                    object,
+                    POD + "topologySpreadConstraints",
+                    keys.stream().map(key -> constraint(workload, object, key, policy)).toList()))
             .toList();
   }
 
@@ -214,26 +209,23 @@ final class KubectlRemedies {
     if (!selector.isEmpty() && !pod.has("spec." + Nodes.REQUIRED_AFFINITY)) {
       cluster.open(pod).stream()
           .filter(node -> !Nodes.isSelected(pod.tree("spec"), node))
-          .filter(
-              node ->
-                  selector.keys().stream()
-                      .allMatch(
-                          key ->
-                              selector.get(key).equals(node.labels().get(key))
-                                  || (node.labels().get(key) == null
-                                      && !key.matches(".*(kubernetes|k8s)\\.io/.*"))))
+          .filter(node ->
+              selector.keys().stream()
+                  .allMatch(key ->
+                      selector.get(key).equals(node.labels().get(key))
+                          || (node.labels().get(key) == null
+                              && !key.matches(".*(kubernetes|k8s)\\.io/.*"))))
           .min(Comparator.comparing(node -> zones.contains(Nodes.zone(node))))
-          .ifPresent(
-              node ->
-                  remedies.add(
-                      command(
-                              node,
-                              "label",
-                              selector.keys().stream()
-                                  .filter(key -> node.labels().get(key) == null)
-                                  .map(key -> key + "=" + selector.value(key))
-                                  .toArray(String[]::new))
-                          .provided(node.name() + " must have what the label stands for.")));
+          .ifPresent(node ->
+              remedies.add(
+                  command(
+                          node,
+                          "label",
+                          selector.keys().stream()
+                              .filter(key -> node.labels().get(key) == null)
+                              .map(key -> key + "=" + selector.value(key))
+                              .toArray(String[]::new))
+                      .provided(node.name() + " must have what the label stands for.")));
     }
     Tree patch = Tree.EMPTY;
     var removed = new ArrayList<String>();
@@ -297,14 +289,13 @@ final class KubectlRemedies {
           pods.stream()
               .map(Pods::node)
               .distinct()
-              .map(
-                  node ->
-                      List.of(
-                          "taint",
-                          "node",
-                          node,
-                          Nodes.OUT_OF_SERVICE + "=nodeshutdown:NoExecute",
-                          "--overwrite"))
+              .map(node ->
+                  List.of(
+                      "taint",
+                      "node",
+                      node,
+                      Nodes.OUT_OF_SERVICE + "=nodeshutdown:NoExecute",
+                      "--overwrite"))
               .toList(),
           "The node must really be off, or its disks are damaged.",
           "");

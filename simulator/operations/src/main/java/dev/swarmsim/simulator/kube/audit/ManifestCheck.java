@@ -91,9 +91,8 @@ public record ManifestCheck(
             .orElse(List.of());
     List<Tree> objects =
         manifests.applied().stream()
-            .filter(
-                one ->
-                    cluster.isPresent() || !one.text("kind").equals(ApiKind.STORAGE_CLASS.kind()))
+            .filter(one ->
+                cluster.isPresent() || !one.text("kind").equals(ApiKind.STORAGE_CLASS.kind()))
             .toList();
     Map<Boolean, List<Tree>> byPods =
         objects.stream().collect(Collectors.partitioningBy(ManifestCheck::hasPods));
@@ -133,11 +132,8 @@ public record ManifestCheck(
     // manifests.
     HiddenValues key =
         cluster
-            .map(
-                own ->
-                    ClusterFile.of(own)
-                        .map(file -> file.capture().hidden())
-                        .orElse(HiddenValues.NONE))
+            .map(own ->
+                ClusterFile.of(own).map(file -> file.capture().hidden()).orElse(HiddenValues.NONE))
             .orElseGet(() -> new HiddenValues(FileContent.digest(String.join("", texts.values()))));
     try {
       ManifestSet manifests = ManifestSet.read(texts, namespace, key);

@@ -36,14 +36,12 @@ final class ManifestDiff {
       Optional<Tree> written =
           manifests
               .flatMap(all -> all.written(target))
-              .or(
-                  () ->
-                      Optional.of(target)
-                          .filter(
-                              one ->
-                                  cluster.hasOwnNodes()
-                                      && !one.isEmpty()
-                                      && Owners.controller(one).isEmpty()));
+              .or(() ->
+                  Optional.of(target)
+                      .filter(one ->
+                          cluster.hasOwnNodes()
+                              && !one.isEmpty()
+                              && Owners.controller(one).isEmpty()));
       if (written.isEmpty() || !words.getFirst().matches("patch|scale")) {
         return List.of();
       }
@@ -61,22 +59,21 @@ final class ManifestDiff {
       }
     }
     var diff = new ManifestDiff();
-    changed.forEach(
-        (before, after) -> {
-          diff.lines.add(
-              "@@ %s %s, in %s"
-                  .formatted(
-                      before.text("kind"),
-                      before.name(),
-                      manifests
-                          .flatMap(all -> all.origin(before))
-                          .map(Object::toString)
-                          .orElse(
-                              before.namespace().isEmpty()
-                                  ? "the cluster"
-                                  : "the namespace " + before.namespace())));
-          diff.compare(before, after, "");
-        });
+    changed.forEach((before, after) -> {
+      diff.lines.add(
+          "@@ %s %s, in %s"
+              .formatted(
+                  before.text("kind"),
+                  before.name(),
+                  manifests
+                      .flatMap(all -> all.origin(before))
+                      .map(Object::toString)
+                      .orElse(
+                          before.namespace().isEmpty()
+                              ? "the cluster"
+                              : "the namespace " + before.namespace())));
+      diff.compare(before, after, "");
+    });
     return diff.lines;
   }
 
@@ -118,12 +115,11 @@ final class ManifestDiff {
 
   private static Optional<Tree> namesake(Object item, List<?> others) {
     return others.stream()
-        .filter(
-            other ->
-                item instanceof Tree one
-                    && one.has("name")
-                    && other instanceof Tree two
-                    && one.get("name").equals(two.get("name")))
+        .filter(other ->
+            item instanceof Tree one
+                && one.has("name")
+                && other instanceof Tree two
+                && one.get("name").equals(two.get("name")))
         .map(Tree.class::cast)
         .findFirst();
   }

@@ -38,19 +38,17 @@ final class NoEffectRule {
     KubeState state = cluster.state();
     Selector selector = Selector.at(budget, "spec.selector");
     return Optional.of(budget)
-        .filter(
-            any ->
-                Owners.controller(budget).isEmpty()
-                    && state.objects().selected(ApiKind.POD, budget.namespace(), selector).isEmpty()
-                    && cluster.knowsTargetOf(budget)
-                    && !KubeRoutes.hasTemplate(state, budget.namespace(), selector))
-        .map(
-            any ->
-                weakness(
-                    budget,
-                    "budget",
-                    "selects no pod, and so protects none",
-                    "Correct the selector, or delete the budget."));
+        .filter(any ->
+            Owners.controller(budget).isEmpty()
+                && state.objects().selected(ApiKind.POD, budget.namespace(), selector).isEmpty()
+                && cluster.knowsTargetOf(budget)
+                && !KubeRoutes.hasTemplate(state, budget.namespace(), selector))
+        .map(any ->
+            weakness(
+                budget,
+                "budget",
+                "selects no pod, and so protects none",
+                "Correct the selector, or delete the budget."));
   }
 
   private static Optional<Weakness> autoscaler(AuditedKube cluster, Tree scaler) {
@@ -68,10 +66,8 @@ final class NoEffectRule {
     }
     return cluster.state().ready(target).stream()
         .limit(1)
-        .flatMap(
-            pod ->
-                scaler.trees("spec.metrics").stream()
-                    .flatMap(metric -> withoutRequest(metric, pod)))
+        .flatMap(pod ->
+            scaler.trees("spec.metrics").stream().flatMap(metric -> withoutRequest(metric, pod)))
         .findFirst()
         .map(cause -> weakness(scaler, "autoscaler", cause, "Give the container a request."));
   }
@@ -81,16 +77,14 @@ final class NoEffectRule {
     Tree source = metric.tree(metric.has("containerResource") ? "containerResource" : "resource");
     String request = "resources.requests." + source.text("name");
     return Pods.lastingContainers(pod)
-        .filter(
-            one ->
-                source.has("target.averageUtilization")
-                    && source.text("container", one.text("name")).equals(one.text("name"))
-                    && !one.has(request)
-                    && (source.has("container") || !pod.has("spec." + request)))
-        .map(
-            one ->
-                "cannot compute the utilization of %s, since the container %s requests none"
-                    .formatted(source.text("name"), one.text("name")));
+        .filter(one ->
+            source.has("target.averageUtilization")
+                && source.text("container", one.text("name")).equals(one.text("name"))
+                && !one.has(request)
+                && (source.has("container") || !pod.has("spec." + request)))
+        .map(one ->
+            "cannot compute the utilization of %s, since the container %s requests none"
+                .formatted(source.text("name"), one.text("name")));
   }
 
   private static Weakness weakness(Tree object, String noun, String clause, String advice) {

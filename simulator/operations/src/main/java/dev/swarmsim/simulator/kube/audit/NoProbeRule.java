@@ -37,10 +37,9 @@ final class NoProbeRule {
         .filter(one -> !state.ready(one).isEmpty() && state.object(one).has("spec.template"))
 
         // The probes of the platform and of operators are not the user's to choose.
-        .filter(
-            one ->
-                !(cluster.hasOwnNodes() && one.namespace().equals("kube-system"))
-                    && ManagedObjects.manager(cluster, state.object(one)).isEmpty())
+        .filter(one ->
+            !(cluster.hasOwnNodes() && one.namespace().equals("kube-system"))
+                && ManagedObjects.manager(cluster, state.object(one)).isEmpty())
         .flatMap(one -> find(cluster, one).stream());
   }
 
@@ -83,10 +82,9 @@ final class NoProbeRule {
     int number = Pods.port(containers, port.at("targetPort"));
     Tree container =
         containers.stream()
-            .filter(
-                one ->
-                    one.trees("ports").stream()
-                        .anyMatch(declared -> declared.count("containerPort") == number))
+            .filter(one ->
+                one.trees("ports").stream()
+                    .anyMatch(declared -> declared.count("containerPort") == number))
             .findFirst()
             .orElse(containers.getFirst());
     var remedies = new ArrayList<Remedy>();

@@ -166,9 +166,8 @@ final class NoRoomRule {
       int percent) {
     KubeState state = cluster.state();
     var objects = new ObjectCache();
-    PodScheduler.KINDS.forEach(
-        kind ->
-            state.objects().unsorted(kind).forEach(one -> objects.put(kind, kind.key(one), one)));
+    PodScheduler.KINDS.forEach(kind ->
+        state.objects().unsorted(kind).forEach(one -> objects.put(kind, kind.key(one), one)));
     String path = "resources.requests." + resource;
     for (Tree pod : shrunk.stream().flatMap(one -> state.pods(one).stream()).toList()) {
       Tree smaller = pod.edit("spec.containers", one -> scaled(one, path, percent));

@@ -53,12 +53,9 @@ final class NotRunningRule {
         !workload.is(ApiKind.DAEMON_SET)
             ? 0
             : state.pods(workload).stream()
-                .filter(
-                    pod ->
-                        !state.isUp(
-                            Pods.node(pod).isEmpty()
-                                ? Nodes.pinned(pod.tree("spec"))
-                                : Pods.node(pod)))
+                .filter(pod ->
+                    !state.isUp(
+                        Pods.node(pod).isEmpty() ? Nodes.pinned(pod.tree("spec")) : Pods.node(pod)))
                 .count();
     return state.ready(workload).size() + onLostNodes < state.desired(workload);
   }
@@ -97,11 +94,10 @@ final class NotRunningRule {
     return Stream.concat(
             cluster.state().pending(workload).stream()
                 .limit(1)
-                .flatMap(
-                    pod ->
-                        Stream.concat(
-                            cluster.placementDoubts(pod, List.of()).stream(),
-                            cluster.nodeDoubts().stream())),
+                .flatMap(pod ->
+                    Stream.concat(
+                        cluster.placementDoubts(pod, List.of()).stream(),
+                        cluster.nodeDoubts().stream())),
             cluster.unknowns().ofRejection(cluster.state(), workload).stream())
         .toList();
   }
@@ -168,11 +164,9 @@ final class NotRunningRule {
     Tree object = cluster.state().object(workload);
     return PodShortfalls.rejection(cluster.state(), workload).isEmpty()
         && cluster.imported(workload.builtIn().orElseThrow()).stream()
-            .anyMatch(
-                old ->
-                    old.uid().equals(object.uid())
-                        && old.number("metadata.generation")
-                            == object.number("metadata.generation"));
+            .anyMatch(old ->
+                old.uid().equals(object.uid())
+                    && old.number("metadata.generation") == object.number("metadata.generation"));
   }
 
   private static Weakness rejection(AuditedKube cluster, KubeWorkload workload) {

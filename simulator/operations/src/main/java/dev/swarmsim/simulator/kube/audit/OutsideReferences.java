@@ -28,23 +28,21 @@ final class OutsideReferences {
         object.tree(kind == ApiKind.SERVICE ? "spec.selector" : "spec.selector.matchLabels");
     return state.workloads().stream()
         .filter(one -> one.namespace().equals(object.namespace()) && !one.isJob())
-        .anyMatch(
-            one -> {
-              Tree labels = state.object(one).tree("spec.template").labels();
-              if (one.name().equals(object.name())) {
-                return true;
-              } else if (kind == ApiKind.AUTOSCALER) {
-                return isNear(object.text("spec.scaleTargetRef.name"), one.name());
-              }
-              boolean taken =
-                  state.objects().in(kind, one.namespace()).stream()
-                      .anyMatch(
-                          other -> other.has("spec.selector") && selector(other).matches(labels));
-              Predicate<String> near = key -> isNear(asked.value(key), labels.value(key));
-              return taken
-                  ? !asked.isEmpty() && asked.keys().stream().allMatch(near)
-                  : object.name().startsWith(one.name()) || asked.keys().stream().anyMatch(near);
-            });
+        .anyMatch(one -> {
+          Tree labels = state.object(one).tree("spec.template").labels();
+          if (one.name().equals(object.name())) {
+            return true;
+          } else if (kind == ApiKind.AUTOSCALER) {
+            return isNear(object.text("spec.scaleTargetRef.name"), one.name());
+          }
+          boolean taken =
+              state.objects().in(kind, one.namespace()).stream()
+                  .anyMatch(other -> other.has("spec.selector") && selector(other).matches(labels));
+          Predicate<String> near = key -> isNear(asked.value(key), labels.value(key));
+          return taken
+              ? !asked.isEmpty() && asked.keys().stream().allMatch(near)
+              : object.name().startsWith(one.name()) || asked.keys().stream().anyMatch(near);
+        });
   }
 
   private static boolean isNear(String written, String meant) {
@@ -64,13 +62,11 @@ final class OutsideReferences {
     var names = new TreeSet<String>();
     objects
         .all(ApiKind.INGRESS)
-        .forEach(
-            ingress ->
-                KubeRoutes.backends(ingress)
-                    .map(backend -> backend.text("name"))
-                    .filter(
-                        name -> objects.find(ApiKind.SERVICE, ingress.namespace(), name).isEmpty())
-                    .forEach(name -> names.add("service/" + name)));
+        .forEach(ingress ->
+            KubeRoutes.backends(ingress)
+                .map(backend -> backend.text("name"))
+                .filter(name -> objects.find(ApiKind.SERVICE, ingress.namespace(), name).isEmpty())
+                .forEach(name -> names.add("service/" + name)));
     objects.all(ApiKind.AUTOSCALER).stream()
         .filter(one -> !isMistake(state, one))
         .map(NoEffectRule::target)
@@ -78,12 +74,11 @@ final class OutsideReferences {
         .forEach(target -> names.add(target.subject().kind() + "/" + target.name()));
     for (ApiKind kind : List.of(ApiKind.SERVICE, ApiKind.BUDGET)) {
       objects.all(kind).stream()
-          .filter(
-              one ->
-                  one.has("spec.selector")
-                      && objects.selected(ApiKind.POD, one.namespace(), selector(one)).isEmpty()
-                      && !KubeRoutes.hasTemplate(state, one.namespace(), selector(one))
-                      && !isMistake(state, one))
+          .filter(one ->
+              one.has("spec.selector")
+                  && objects.selected(ApiKind.POD, one.namespace(), selector(one)).isEmpty()
+                  && !KubeRoutes.hasTemplate(state, one.namespace(), selector(one))
+                  && !isMistake(state, one))
           .forEach(
               one -> names.add("the pods of " + kind.resource().singular() + "/" + one.name()));
     }

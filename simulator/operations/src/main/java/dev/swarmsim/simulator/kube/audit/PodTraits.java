@@ -27,10 +27,9 @@ final class PodTraits {
   /** Returns the services that select a pod. */
   static List<Tree> services(KubeState state, Tree pod) {
     return state.objects().in(ApiKind.SERVICE, pod.namespace()).stream()
-        .filter(
-            service ->
-                service.has("spec.selector")
-                    && Selector.ofLabels(service.tree("spec.selector")).matches(pod.labels()))
+        .filter(service ->
+            service.has("spec.selector")
+                && Selector.ofLabels(service.tree("spec.selector")).matches(pod.labels()))
         .toList();
   }
 
@@ -38,24 +37,21 @@ final class PodTraits {
   static List<Tree> dataVolumes(Tree pod) {
     Set<String> written =
         Pods.allContainers(pod).stream()
-            .flatMap(
-                container ->
-                    Stream.concat(
-                        container.trees("volumeMounts").stream(),
-                        container.trees("volumeDevices").stream()))
+            .flatMap(container ->
+                Stream.concat(
+                    container.trees("volumeMounts").stream(),
+                    container.trees("volumeDevices").stream()))
             .filter(mount -> !mount.flag("readOnly"))
             .map(mount -> mount.text("name"))
             .collect(Collectors.toSet());
     return pod.trees("spec.volumes").stream()
         .filter(volume -> written.contains(volume.text("name")))
-        .filter(
-            volume ->
-                (volume.has("persistentVolumeClaim")
-                        && !volume.flag("persistentVolumeClaim.readOnly"))
-                    || (volume.has("hostPath")
-                        && !volume
-                            .text("hostPath.path")
-                            .matches(".*\\.sock|/etc/(localtime|timezone)")))
+        .filter(volume ->
+            (volume.has("persistentVolumeClaim") && !volume.flag("persistentVolumeClaim.readOnly"))
+                || (volume.has("hostPath")
+                    && !volume
+                        .text("hostPath.path")
+                        .matches(".*\\.sock|/etc/(localtime|timezone)")))
         .toList();
   }
 
@@ -65,15 +61,13 @@ final class PodTraits {
    */
   static Optional<String> diskClaim(KubeState state, KubeWorkload workload) {
     return Pods.claims(state.object(workload).tree("spec.template")).stream()
-        .filter(
-            name ->
-                state
-                    .objects()
-                    .find(ApiKind.CLAIM, workload.namespace(), name)
-                    .flatMap(
-                        claim -> DiskUse.ofVolume(state.objects(), claim.text("spec.volumeName")))
-                    .filter(disk -> disk.needsAttaching() && disk.isExclusive())
-                    .isPresent())
+        .filter(name ->
+            state
+                .objects()
+                .find(ApiKind.CLAIM, workload.namespace(), name)
+                .flatMap(claim -> DiskUse.ofVolume(state.objects(), claim.text("spec.volumeName")))
+                .filter(disk -> disk.needsAttaching() && disk.isExclusive())
+                .isPresent())
         .findFirst();
   }
 
@@ -82,11 +76,10 @@ final class PodTraits {
     return pod
         .trees("spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution")
         .stream()
-        .anyMatch(
-            term ->
-                term.text("topologyKey").equals(Nodes.HOSTNAME)
-                    && !term.has("matchLabelKeys")
-                    && Selector.at(term, "labelSelector").matches(pod.labels()));
+        .anyMatch(term ->
+            term.text("topologyKey").equals(Nodes.HOSTNAME)
+                && !term.has("matchLabelKeys")
+                && Selector.at(term, "labelSelector").matches(pod.labels()));
   }
 
   /** Returns whether nothing suggests that a workload keeps data, so that it may run twice. */
@@ -117,23 +110,17 @@ final class PodTraits {
           "is behind the %s service %s".formatted(service.text("spec.type"), service.name()));
     }
     return cluster.state().objects().in(ApiKind.INGRESS, service.namespace()).stream()
-        .filter(
-            ingress ->
-                KubeRoutes.backends(ingress)
-                    .anyMatch(one -> one.text("name").equals(service.name())))
+        .filter(ingress ->
+            KubeRoutes.backends(ingress).anyMatch(one -> one.text("name").equals(service.name())))
         .map(ingress -> "is behind the Ingress " + ingress.name())
         .findFirst()
-        .or(
-            () ->
-                cluster.webhooks().stream()
-                    .flatMap(configuration -> configuration.trees("webhooks").stream())
-                    .filter(hook -> isRequired(hook) && serviceKey(hook).equals(service.key()))
-                    .map(
-                        hook ->
-                            "serves the webhook "
-                                + hook.text("name")
-                                + ", without which writes fail,")
-                    .findFirst());
+        .or(() ->
+            cluster.webhooks().stream()
+                .flatMap(configuration -> configuration.trees("webhooks").stream())
+                .filter(hook -> isRequired(hook) && serviceKey(hook).equals(service.key()))
+                .map(hook ->
+                    "serves the webhook " + hook.text("name") + ", without which writes fail,")
+                .findFirst());
   }
 
   /** Returns whether a write fails if this webhook cannot be called. */

@@ -35,18 +35,16 @@ final class StuckRolloutRule {
     KubeState state = cluster.state();
     return cluster
         .lasting()
-        .filter(
-            one ->
-                !state.ready(one).isEmpty()
-                    && state.ready(one).size() == state.desired(one)
-                    && startsFirst(state.object(one))
-                    && !PodLevels.isUnfinished(state.object(one)))
-        .flatMap(
-            one ->
-                noPlace(cluster, one)
-                    .or(() -> noQuota(cluster, one))
-                    .or(() -> attached(cluster, one))
-                    .stream());
+        .filter(one ->
+            !state.ready(one).isEmpty()
+                && state.ready(one).size() == state.desired(one)
+                && startsFirst(state.object(one))
+                && !PodLevels.isUnfinished(state.object(one)))
+        .flatMap(one ->
+            noPlace(cluster, one)
+                .or(() -> noQuota(cluster, one))
+                .or(() -> attached(cluster, one))
+                .stream());
   }
 
   /** Returns whether a rollout removes no old pod before a new one is ready. */

@@ -89,10 +89,9 @@ final class WebhookDeadlockRule {
   /** Returns the resources whose creation a webhook must admit before a pod starts. */
   private static List<String> resources(KubeState state, Tree hook, Tree pod) {
     return Webhooks.OF_NEW_PODS.stream()
-        .filter(
-            part ->
-                new Webhooks(state.objects())
-                    .selects(hook, "CREATE", ApiKind.POD.resource(), part, List.of(pod)))
+        .filter(part ->
+            new Webhooks(state.objects())
+                .selects(hook, "CREATE", ApiKind.POD.resource(), part, List.of(pod)))
         .map(part -> part.isEmpty() ? "pods" : "pods/" + part)
         .toList();
   }
@@ -115,14 +114,13 @@ final class WebhookDeadlockRule {
         .objects()
         .find(ApiKind.SERVICE, PodTraits.serviceKey(hook))
         .filter(service -> service.has("spec.selector"))
-        .map(
-            service ->
-                state
-                    .objects()
-                    .selected(
-                        ApiKind.POD,
-                        service.namespace(),
-                        Selector.ofLabels(service.tree("spec.selector"))))
+        .map(service ->
+            state
+                .objects()
+                .selected(
+                    ApiKind.POD,
+                    service.namespace(),
+                    Selector.ofLabels(service.tree("spec.selector"))))
         .orElse(List.of())
         .stream()
         .filter(Pods::isActive)
@@ -136,9 +134,8 @@ final class WebhookDeadlockRule {
   private static List<String> install(KubeState state, Tree configuration, List<Tree> hooks) {
     List<Tree> reduced =
         hooks.stream()
-            .map(
-                hook ->
-                    hook.put("rules", rulesForNewPods(state, hook)).put("matchConditions", null))
+            .map(hook ->
+                hook.put("rules", rulesForNewPods(state, hook)).put("matchConditions", null))
             .toList();
     Tree named = ApiKind.of(configuration).orElseThrow().named("", configuration.name());
     return List.of("apply", "-f", "-", "<<<", named.put("webhooks", reduced).toString());

@@ -71,13 +71,12 @@ final class KubeDeletions {
       ApiKind kind = write.request().kind();
       after
           .version(kind, write.before())
-          .ifPresent(
-              object ->
-                  seen.add(
-                      new Observation.Waiting(
-                          "deletion",
-                          new Harm.Subject(kind.resource().singular(), write.label()),
-                          holder(kind, object))));
+          .ifPresent(object ->
+              seen.add(
+                  new Observation.Waiting(
+                      "deletion",
+                      new Harm.Subject(kind.resource().singular(), write.label()),
+                      holder(kind, object))));
     }
     return seen;
   }
@@ -125,10 +124,8 @@ final class KubeDeletions {
               after.objects().withStorage(ApiKind.POD, object.key()).stream()
                   .filter(pod -> !Pods.node(pod).isEmpty())
                   .findFirst()
-                  .map(
-                      pod ->
-                          Harm.Reason.of(
-                              "a pod of " + after.workload(pod).label() + " still uses it"));
+                  .map(pod ->
+                      Harm.Reason.of("a pod of " + after.workload(pod).label() + " still uses it"));
           case VOLUME ->
               Optional.of(
                       Harm.Reason.of("it is bound to the claim " + VolumeMatching.claimKey(object))
@@ -136,11 +133,10 @@ final class KubeDeletions {
                   .filter(any -> object.text("status.phase").equals("Bound"));
           case NAMESPACE ->
               Stream.of(ApiKind.values())
-                  .flatMap(
-                      inner ->
-                          after.objects().in(inner, object.name()).stream()
-                              .filter(Tree::isDeleting)
-                              .map(one -> holder(inner, one)))
+                  .flatMap(inner ->
+                      after.objects().in(inner, object.name()).stream()
+                          .filter(Tree::isDeleting)
+                          .map(one -> holder(inner, one)))
                   .min(Comparator.comparing(reason -> reason.doubt().isPresent()));
           default -> Optional.empty();
         };

@@ -137,11 +137,10 @@ public final class KubeObservations {
       Predicate<KubeWorkload> gone = one -> deletions.isRemoved(one) || wasCrashing(one);
       seen.addAll(routes.until(after, changed::contains, gone));
       customRoutes.forEach(route -> seen.addAll(routes.ofCustom(route, after, gone)));
-      routeGaps.ifPresent(
-          gaps -> {
-            seen.addAll(gaps);
-            seen.addAll(routes.ofJobs(after, changed::contains));
-          });
+      routeGaps.ifPresent(gaps -> {
+        seen.addAll(gaps);
+        seen.addAll(routes.ofJobs(after, changed::contains));
+      });
       seen.addAll(deletions.observations());
       seen.addAll(earlier.isEmpty() ? evictions() : List.of());
     }
@@ -167,13 +166,12 @@ public final class KubeObservations {
         && !(pods.stream().anyMatch(unknowns::keepsFailing)
             && pods.size() == after.pods(workload).size()
             && pods.stream()
-                .allMatch(
-                    pod ->
-                        after
-                                .version(ApiKind.POD, pod)
-                                .filter(one -> one.isDeleting() == pod.isDeleting())
-                                .isPresent()
-                            && after.isUp(Pods.node(pod)) == before.isUp(Pods.node(pod)))
+                .allMatch(pod ->
+                    after
+                            .version(ApiKind.POD, pod)
+                            .filter(one -> one.isDeleting() == pod.isDeleting())
+                            .isPresent()
+                        && after.isUp(Pods.node(pod)) == before.isUp(Pods.node(pod)))
             && watch.impact(workload).stopped().stream().allMatch(unknowns::keepsFailing));
   }
 
@@ -270,17 +268,16 @@ public final class KubeObservations {
         .flatMap(write -> after.version(ApiKind.POD, write.before()).stream())
         .distinct()
         .map(pod -> NodeDrain.blocker(after, pod))
-        .<Observation>map(
-            blocker ->
-                new Observation.Waiting(
-                    "drain",
-                    after.workload(blocker.pod()).subject(),
-                    blocker
-                        .reason()
-                        .dependingOn(
-                            run.doubts().stream()
-                                .findFirst()
-                                .or(() -> unknowns.ofBlocker(after, blocker)))))
+        .<Observation>map(blocker ->
+            new Observation.Waiting(
+                "drain",
+                after.workload(blocker.pod()).subject(),
+                blocker
+                    .reason()
+                    .dependingOn(
+                        run.doubts().stream()
+                            .findFirst()
+                            .or(() -> unknowns.ofBlocker(after, blocker)))))
         .toList();
   }
 
@@ -316,13 +313,9 @@ public final class KubeObservations {
     Set<KubeWorkload> failedBefore =
         PodReplacements.attempt(() -> run.reopen(watch.start()), chosen, List.of()).keySet();
     return failed.keySet().stream()
-        .<Observation>map(
-            one ->
-                new Observation.FailedStart(
-                    one.subject(),
-                    "pod",
-                    !failedBefore.contains(one),
-                    withSecrets(failed.get(one))))
+        .<Observation>map(one ->
+            new Observation.FailedStart(
+                one.subject(), "pod", !failedBefore.contains(one), withSecrets(failed.get(one))))
         .toList();
   }
 

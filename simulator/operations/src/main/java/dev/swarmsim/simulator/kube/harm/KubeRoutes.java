@@ -80,15 +80,14 @@ public final class KubeRoutes {
   public List<Observation> present() {
     var seen = new ArrayList<Observation>();
     routes(any -> true)
-        .forEach(
-            (subject, paths) ->
-                seen.add(
-                    new Observation.Route(
-                        subject,
-                        Set.of(),
-                        false,
-                        0,
-                        dead(paths.stream().filter(path -> !path.idle())))));
+        .forEach((subject, paths) ->
+            seen.add(
+                new Observation.Route(
+                    subject,
+                    Set.of(),
+                    false,
+                    0,
+                    dead(paths.stream().filter(path -> !path.idle())))));
     return seen;
   }
 
@@ -111,31 +110,30 @@ public final class KubeRoutes {
         .all(ApiKind.SERVICE)
         .forEach(service -> newlyLocal(service, next).ifPresent(seen::add));
     next.routes(concerned)
-        .forEach(
-            (subject, paths) -> {
-              List<Path> old = before.getOrDefault(subject, List.of());
-              List<KubeWorkload> behind =
-                  old.stream()
-                      .flatMap(path -> path.ends().stream())
-                      .map(ServiceEnd::workload)
-                      .distinct()
-                      .toList();
-              // A new service may come before its workload. A webhook is needed even if its
-              // workload was removed.
-              Stream<Path> counted =
-                  paths.stream().filter(path -> !behind.isEmpty() || !path.lacksWorkload());
-              boolean requested =
-                  !behind.isEmpty()
-                      && !subject.kind().equals("webhook")
-                      && behind.stream().allMatch(removed.or(KubeWorkload::isJob));
-              seen.add(
-                  new Observation.Route(
-                      subject,
-                      behind.stream().map(KubeWorkload::subject).collect(Collectors.toSet()),
-                      requested,
-                      dead(old.stream()).size(),
-                      dead(counted)));
-            });
+        .forEach((subject, paths) -> {
+          List<Path> old = before.getOrDefault(subject, List.of());
+          List<KubeWorkload> behind =
+              old.stream()
+                  .flatMap(path -> path.ends().stream())
+                  .map(ServiceEnd::workload)
+                  .distinct()
+                  .toList();
+          // A new service may come before its workload. A webhook is needed even if its
+          // workload was removed.
+          Stream<Path> counted =
+              paths.stream().filter(path -> !behind.isEmpty() || !path.lacksWorkload());
+          boolean requested =
+              !behind.isEmpty()
+                  && !subject.kind().equals("webhook")
+                  && behind.stream().allMatch(removed.or(KubeWorkload::isJob));
+          seen.add(
+              new Observation.Route(
+                  subject,
+                  behind.stream().map(KubeWorkload::subject).collect(Collectors.toSet()),
+                  requested,
+                  dead(old.stream()).size(),
+                  dead(counted)));
+        });
     return seen;
   }
 
@@ -154,16 +152,15 @@ public final class KubeRoutes {
       for (Tree service : later.objects().in(ApiKind.SERVICE, job.namespace())) {
         var subject = new Harm.Subject("service", service.key());
         next.strayJob(service, job, template, this)
-            .ifPresent(
-                reason ->
-                    seen.add(
-                        job.is(ApiKind.CRON_JOB)
-                            ? new Observation.Route(subject, Set.of(), false, 0, List.of(reason))
-                            : new Observation.RouteGap(
-                                subject,
-                                Set.of(),
-                                0,
-                                Harm.Reason.of(HarmCause.ENDPOINTS, reason.text()))));
+            .ifPresent(reason ->
+                seen.add(
+                    job.is(ApiKind.CRON_JOB)
+                        ? new Observation.Route(subject, Set.of(), false, 0, List.of(reason))
+                        : new Observation.RouteGap(
+                            subject,
+                            Set.of(),
+                            0,
+                            Harm.Reason.of(HarmCause.ENDPOINTS, reason.text()))));
       }
     }
     return seen;
@@ -201,12 +198,10 @@ public final class KubeRoutes {
         broken
             .get()
             .doubt()
-            .ifPresent(
-                doubt ->
-                    unknowns.likelyHarm(
-                        doubt,
-                        "Requests to the %s %s fail."
-                            .formatted(route.subject().kind(), route.name())));
+            .ifPresent(doubt ->
+                unknowns.likelyHarm(
+                    doubt,
+                    "Requests to the %s %s fail.".formatted(route.subject().kind(), route.name())));
         seen.add(
             new Observation.Route(route.subject(), Set.of(), requested, 0, List.of(broken.get())));
       }
@@ -267,18 +262,15 @@ public final class KubeRoutes {
   /** Explains a service that leads to a pod, and later not to its successor. */
   Optional<Harm.Reason> missing(Tree pod, KubeRoutes later, Tree successor) {
     return state.objects().in(ApiKind.SERVICE, pod.namespace()).stream()
-        .filter(
-            service ->
-                selector(service).matches(pod.labels())
-                    && reaches(service, pod)
-                    && !later.reaches(service, successor))
+        .filter(service ->
+            selector(service).matches(pod.labels())
+                && reaches(service, pod)
+                && !later.reaches(service, successor))
         .findFirst()
-        .map(
-            service ->
-                Harm.Reason.of(
-                        HarmCause.NOT_ROUTED,
-                        "the service " + service.key() + " does not lead to it")
-                    .dependingOn(ofLabels(service, pod)));
+        .map(service ->
+            Harm.Reason.of(
+                    HarmCause.NOT_ROUTED, "the service " + service.key() + " does not lead to it")
+                .dependingOn(ofLabels(service, pod)));
   }
 
   private boolean reaches(Tree service, Tree pod) {
@@ -302,9 +294,8 @@ public final class KubeRoutes {
         routes.put(
             new Harm.Subject("ingress", ingress.key()),
             backends(ingress)
-                .map(
-                    backend ->
-                        through(ingress.namespace(), backend.text("name"), backend.tree("port")))
+                .map(backend ->
+                    through(ingress.namespace(), backend.text("name"), backend.tree("port")))
                 .toList());
       }
     }
@@ -353,26 +344,21 @@ public final class KubeRoutes {
     }
     // A dead service is a route of its own, and so this one counts as idle.
     return service.trees("spec.ports").stream()
-        .filter(
-            one ->
-                port.has("name")
-                    ? one.text("name").equals(port.text("name"))
-                    : one.number("port") == port.number("number"))
+        .filter(one ->
+            port.has("name")
+                ? one.text("name").equals(port.text("name"))
+                : one.number("port") == port.number("number"))
         .findFirst()
         .map(one -> path(service, one))
-        .map(
-            path ->
-                new Path(
-                    path.ends(),
-                    path.dead().map(why -> why.within("it leads to " + named + ", and ", "")),
-                    true))
-        .orElseGet(
-            () ->
-                Path.broken(
-                    HarmCause.OTHER,
-                    named
-                        + " has no port "
-                        + port.text("name", Long.toString(port.number("number")))));
+        .map(path ->
+            new Path(
+                path.ends(),
+                path.dead().map(why -> why.within("it leads to " + named + ", and ", "")),
+                true))
+        .orElseGet(() ->
+            Path.broken(
+                HarmCause.OTHER,
+                named + " has no port " + port.text("name", Long.toString(port.number("number")))));
   }
 
   private Path path(Tree service, Tree port) {
@@ -422,17 +408,15 @@ public final class KubeRoutes {
   private List<ServiceEnd> ends(Tree service, Tree port) {
     Selector selector = selector(service);
     return proxy.ready(service, port).stream()
-        .flatMap(
-            backend ->
-                podsByAddress
-                    .computeIfAbsent(service.namespace(), this::responding)
-                    .getOrDefault(backend.address(), List.of())
-                    .stream()
-                    .filter(pod -> selector.matches(pod.labels()))
-                    .map(
-                        pod ->
-                            new ServiceEnd(
-                                pod, state.workload(pod), port.text("protocol"), backend.port())))
+        .flatMap(backend ->
+            podsByAddress
+                .computeIfAbsent(service.namespace(), this::responding)
+                .getOrDefault(backend.address(), List.of())
+                .stream()
+                .filter(pod -> selector.matches(pod.labels()))
+                .map(pod ->
+                    new ServiceEnd(
+                        pod, state.workload(pod), port.text("protocol"), backend.port())))
         .toList();
   }
 
@@ -452,20 +436,18 @@ public final class KubeRoutes {
 
   private Stream<ServiceEnd> earlierEnds(Tree service) {
     return earlier.stream()
-        .flatMap(
-            old ->
-                old.state.objects().find(ApiKind.SERVICE, service.key()).stream()
-                    .flatMap(old::allEnds));
+        .flatMap(old ->
+            old.state.objects().find(ApiKind.SERVICE, service.key()).stream()
+                .flatMap(old::allEnds));
   }
 
   private Path withoutEndpoints(Tree service, Tree port) {
     Selector selector = selector(service);
     List<Tree> pods = state.objects().selected(ApiKind.POD, service.namespace(), selector);
     if (pods.stream()
-        .anyMatch(
-            pod ->
-                state.serves(pod)
-                    && Pods.port(pod, port.get("targetPort"), port.text("protocol")) == 0)) {
+        .anyMatch(pod ->
+            state.serves(pod)
+                && Pods.port(pod, port.get("targetPort"), port.text("protocol")) == 0)) {
       return Path.broken(HarmCause.OTHER, "its pods have no port named " + port.text("targetPort"));
     }
     boolean idle = !pods.isEmpty() || hasTemplate(state, service.namespace(), selector);
@@ -483,17 +465,12 @@ public final class KubeRoutes {
   /** Returns whether a selector matches the pods that some workload would create. */
   public static boolean hasTemplate(KubeState state, String namespace, Selector selector) {
     return KubeWorkload.KINDS.stream()
-        .flatMap(
-            kind ->
-                state.objects().in(kind, namespace).stream()
-                    .filter(
-                        one -> kind != ApiKind.REPLICA_SET || !ApiKind.DEPLOYMENT.controls(one)))
-        .map(
-            one ->
-                one.tree(
-                    one.has("spec.jobTemplate")
-                        ? "spec.jobTemplate.spec.template"
-                        : "spec.template"))
+        .flatMap(kind ->
+            state.objects().in(kind, namespace).stream()
+                .filter(one -> kind != ApiKind.REPLICA_SET || !ApiKind.DEPLOYMENT.controls(one)))
+        .map(one ->
+            one.tree(
+                one.has("spec.jobTemplate") ? "spec.jobTemplate.spec.template" : "spec.template"))
         .anyMatch(template -> selector.matches(template.labels()));
   }
 
@@ -501,13 +478,12 @@ public final class KubeRoutes {
   private Optional<String> ofLabels(Tree service, Tree pod) {
     Tree template = unknowns.templateOf(state, pod);
     return service.tree("spec.selector").keys().stream()
-        .filter(
-            key ->
-                !template.isEmpty()
-                    && selector(service).matches(pod.labels())
-                    && !key.endsWith("kubernetes.io/pod-name")
-                    && !key.endsWith("kubernetes.io/pod-index")
-                    && !pod.labels().value(key).equals(template.labels().value(key)))
+        .filter(key ->
+            !template.isEmpty()
+                && selector(service).matches(pod.labels())
+                && !key.endsWith("kubernetes.io/pod-name")
+                && !key.endsWith("kubernetes.io/pod-index")
+                && !pod.labels().value(key).equals(template.labels().value(key)))
         .findFirst()
         .map(key -> "whatever gives pods the label " + key + ", which their template lacks");
   }

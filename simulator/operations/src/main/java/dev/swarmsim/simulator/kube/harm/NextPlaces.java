@@ -54,11 +54,10 @@ public final class NextPlaces {
         .find(ApiKind.CLAIM, claim)
         .filter(one -> !one.isDeleting())
         .flatMap(one -> objects.find(ApiKind.VOLUME, "", one.text("spec.volumeName")))
-        .filter(
-            volume ->
-                VolumeMatching.isAt(volume, node)
-                    && Nodes.topology(volume, "zone").isEmpty()
-                    && Nodes.topology(volume, "region").isEmpty())
+        .filter(volume ->
+            VolumeMatching.isAt(volume, node)
+                && Nodes.topology(volume, "zone").isEmpty()
+                && Nodes.topology(volume, "region").isEmpty())
         .isPresent();
   }
 

@@ -46,11 +46,10 @@ public final class PodLevels {
   public static List<Tree> waiting(KubeState state, KubeWorkload workload) {
     return state.pods(workload).stream()
         .filter(pod -> !pod.isDeleting() && !state.serves(pod))
-        .filter(
-            pod ->
-                !workload.is(ApiKind.DAEMON_SET)
-                    || state.isUp(
-                        Pods.node(pod).isEmpty() ? Nodes.pinned(pod.tree("spec")) : Pods.node(pod)))
+        .filter(pod ->
+            !workload.is(ApiKind.DAEMON_SET)
+                || state.isUp(
+                    Pods.node(pod).isEmpty() ? Nodes.pinned(pod.tree("spec")) : Pods.node(pod)))
         .toList();
   }
 

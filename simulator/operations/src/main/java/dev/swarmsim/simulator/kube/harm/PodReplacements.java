@@ -103,62 +103,57 @@ public final class PodReplacements {
     var counts = new HashMap<String, Integer>();
     // Cron jobs go first, and those that share a quota one by one: they need room that no pod has
     // left.
-    chosen.forEach(
-        (workload, pod) -> {
-          boolean limited =
-              !trial.run.state().objects().in(ApiKind.QUOTA, workload.namespace()).isEmpty();
-          int turn =
-              workload.isJob()
-                  ? -(limited ? counts.merge(workload.namespace(), 1, Integer::sum) : 1)
-                  : (chosen.size() <= MAX_TURNS ? turns.size() : 0);
-          turns.computeIfAbsent(turn, unused -> new TreeMap<>()).put(workload, pod);
-        });
-    turns.forEach(
-        (turn, some) -> {
-          if (turn < 0) {
-            trial.startJobs(some.keySet());
-          } else {
-            trial.replacePods(some);
-          }
-        });
+    chosen.forEach((workload, pod) -> {
+      boolean limited =
+          !trial.run.state().objects().in(ApiKind.QUOTA, workload.namespace()).isEmpty();
+      int turn =
+          workload.isJob()
+              ? -(limited ? counts.merge(workload.namespace(), 1, Integer::sum) : 1)
+              : (chosen.size() <= MAX_TURNS ? turns.size() : 0);
+      turns.computeIfAbsent(turn, unused -> new TreeMap<>()).put(workload, pod);
+    });
+    turns.forEach((turn, some) -> {
+      if (turn < 0) {
+        trial.startJobs(some.keySet());
+      } else {
+        trial.replacePods(some);
+      }
+    });
     return trial.failed;
   }
 
   private void replacePods(Map<KubeWorkload, String> chosen) {
     KubeState before = run.state();
     var old = new TreeMap<KubeWorkload, Tree>();
-    chosen.forEach(
-        (workload, name) ->
-            before.ready(workload).stream()
-                .max(Comparator.comparing(pod -> pod.name().equals(name)))
-                .ifPresent(pod -> old.put(workload, pod)));
+    chosen.forEach((workload, name) ->
+        before.ready(workload).stream()
+            .max(Comparator.comparing(pod -> pod.name().equals(name)))
+            .ifPresent(pod -> old.put(workload, pod)));
     old.values().stream()
         .collect(Collectors.groupingBy(Tree::namespace, TreeMap::new, Collectors.toList()))
-        .forEach(
-            (namespace, pods) ->
-                run.type(
-                    Stream.concat(
-                            Stream.of("delete", "pod", "--wait=false", "-n", namespace),
-                            pods.stream().map(Tree::name))
-                        .toList()));
+        .forEach((namespace, pods) ->
+            run.type(
+                Stream.concat(
+                        Stream.of("delete", "pod", "--wait=false", "-n", namespace),
+                        pods.stream().map(Tree::name))
+                    .toList()));
     run.settle();
     KubeState after = run.state();
     var routesBefore = new KubeRoutes(before, run.unknowns());
     var routes = new KubeRoutes(after, run.unknowns());
-    old.forEach(
-        (workload, pod) -> {
-          Observation.Level now = PodLevels.of(after, workload);
-          if (now.ready()
-              < Math.min(PodLevels.of(before, workload).ready(), Math.max(1, now.desired()))) {
-            fail(before, workload, workload, pod);
-          } else {
-            after.ready(workload).stream()
-                .filter(next -> !before.has(ApiKind.POD, next))
-                .findFirst()
-                .flatMap(next -> routesBefore.missing(pod, routes, next))
-                .ifPresent(reason -> failed.put(workload, reason));
-          }
-        });
+    old.forEach((workload, pod) -> {
+      Observation.Level now = PodLevels.of(after, workload);
+      if (now.ready()
+          < Math.min(PodLevels.of(before, workload).ready(), Math.max(1, now.desired()))) {
+        fail(before, workload, workload, pod);
+      } else {
+        after.ready(workload).stream()
+            .filter(next -> !before.has(ApiKind.POD, next))
+            .findFirst()
+            .flatMap(next -> routesBefore.missing(pod, routes, next))
+            .ifPresent(reason -> failed.put(workload, reason));
+      }
+    });
   }
 
   private void startJobs(Set<KubeWorkload> cronJobs) {
@@ -186,19 +181,16 @@ public final class PodReplacements {
     }
     run.settle();
     KubeState after = run.state();
-    jobs.forEach(
-        (cron, job) -> {
-          var own = new KubeWorkload(ApiKind.JOB.kind(), job.namespace(), job.name());
-          if (after.objects().ownedBy(ApiKind.POD, after.object(own).uid()).stream()
-              .allMatch(pod -> Pods.phase(pod).equals("Pending"))) {
-            fail(before, cron, own, Tree.EMPTY);
-          }
-        });
+    jobs.forEach((cron, job) -> {
+      var own = new KubeWorkload(ApiKind.JOB.kind(), job.namespace(), job.name());
+      if (after.objects().ownedBy(ApiKind.POD, after.object(own).uid()).stream()
+          .allMatch(pod -> Pods.phase(pod).equals("Pending"))) {
+        fail(before, cron, own, Tree.EMPTY);
+      }
+    });
     jobs.values()
-        .forEach(
-            job ->
-                run.type(
-                    List.of("delete", "job", job.name(), "--wait=false", "-n", job.namespace())));
+        .forEach(job ->
+            run.type(List.of("delete", "job", job.name(), "--wait=false", "-n", job.namespace())));
     run.settle();
   }
 
@@ -211,10 +203,9 @@ public final class PodReplacements {
     // A pod that was waiting before says nothing of the new one.
     Harm.Reason reason =
         PodLevels.waiting(state, owner).stream()
-            .filter(
-                pod ->
-                    state.isUp(Pods.node(pod))
-                        && before.version(ApiKind.POD, pod).map(Pods::node).orElse("").isEmpty())
+            .filter(pod ->
+                state.isUp(Pods.node(pod))
+                    && before.version(ApiKind.POD, pod).map(Pods::node).orElse("").isEmpty())
             .findFirst()
             .map(pod -> PodShortfalls.unready(state, pod))
             .orElseGet(() -> reason(state, owner, run.unknowns(), lostZones));

@@ -61,11 +61,10 @@ public final class RouteWatch {
       before
           .objects()
           .find(ApiKind.SERVICE, object.namespace(), name)
-          .ifPresent(
-              old ->
-                  gauges
-                      .computeIfAbsent(old.key(), unused -> new Gauge(old))
-                      .sample(change.timeNanos()));
+          .ifPresent(old ->
+              gauges
+                  .computeIfAbsent(old.key(), unused -> new Gauge(old))
+                  .sample(change.timeNanos()));
     }
   }
 
@@ -161,11 +160,10 @@ public final class RouteWatch {
     /** Clients know a port by its number or by its name. */
     private boolean workedBefore(Tree port) {
       return ports.stream()
-          .anyMatch(
-              one ->
-                  one.text("protocol").equals(port.text("protocol"))
-                      && (one.number("port") == port.number("port")
-                          || one.text("name").equals(port.text("name"))));
+          .anyMatch(one ->
+              one.text("protocol").equals(port.text("protocol"))
+                  && (one.number("port") == port.number("port")
+                      || one.text("name").equals(port.text("name"))));
     }
 
     private Map<Tree, List<ServiceEnd>> endsOf(Tree service) {

@@ -118,11 +118,10 @@ final class StrayEnds {
   private Optional<Harm.Reason> withdrawn(ServiceEnd end) {
     if (old.stream().noneMatch(one -> one.target().equals(end.target()) && one.isDeclared())
         || old.stream()
-            .anyMatch(
-                one ->
-                    one.workload().equals(end.workload())
-                        && one.target().equals(end.target())
-                        && !one.isDeclared())) {
+            .anyMatch(one ->
+                one.workload().equals(end.workload())
+                    && one.target().equals(end.target())
+                    && !one.isDeclared())) {
       return Optional.empty();
     }
     String text =

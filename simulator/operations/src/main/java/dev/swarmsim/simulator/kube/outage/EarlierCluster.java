@@ -259,34 +259,33 @@ final class EarlierCluster {
         samples.put(pod.key(), objects.get(ApiKind.POD).remove(pod.key()));
       }
     }
-    nodes.forEach(
-        (key, node) -> {
-          if (objects.get(ApiKind.POD).containsKey(key)
-              || !objects.get(ApiKind.NODE).containsKey("/" + node)) {
-            return;
-          }
-          Optional<Tree> sample = Optional.ofNullable(samples.get(key));
-          if (workload.text("kind").equals("Deployment")
-              && WorkloadEvents.isOfSet(key, revision.key())) {
-            // Admission has added the default tolerations to the other pods.
-            Tree admitted = workloads.pods(workload).stream().findFirst().orElse(template);
-            Tree pod =
-                ApiKind.POD
-                    .typed(template)
-                    .with("spec.tolerations", admitted.trees("spec.tolerations"));
-            putPod(Owners.controlledBy(pod, revision), key, node);
-          } else if (sample.isPresent() && createdNanos(sample.get()) < startNanos) {
-            putPod(sample.get(), key, node);
-          } else if (sample.isPresent()) {
-            putPod(
-                sample
-                    .get()
-                    .withLabel("controller-revision-hash", revision.name())
-                    .with("spec.containers", template.trees("spec.containers")),
-                key,
-                node);
-          }
-        });
+    nodes.forEach((key, node) -> {
+      if (objects.get(ApiKind.POD).containsKey(key)
+          || !objects.get(ApiKind.NODE).containsKey("/" + node)) {
+        return;
+      }
+      Optional<Tree> sample = Optional.ofNullable(samples.get(key));
+      if (workload.text("kind").equals("Deployment")
+          && WorkloadEvents.isOfSet(key, revision.key())) {
+        // Admission has added the default tolerations to the other pods.
+        Tree admitted = workloads.pods(workload).stream().findFirst().orElse(template);
+        Tree pod =
+            ApiKind.POD
+                .typed(template)
+                .with("spec.tolerations", admitted.trees("spec.tolerations"));
+        putPod(Owners.controlledBy(pod, revision), key, node);
+      } else if (sample.isPresent() && createdNanos(sample.get()) < startNanos) {
+        putPod(sample.get(), key, node);
+      } else if (sample.isPresent()) {
+        putPod(
+            sample
+                .get()
+                .withLabel("controller-revision-hash", revision.name())
+                .with("spec.containers", template.trees("spec.containers")),
+            key,
+            node);
+      }
+    });
   }
 
   private void putPod(Tree model, String key, String node) {

@@ -167,11 +167,10 @@ final class KubeNodeCauses {
       case SCHEDULED ->
           isEvictable(event)
               && events.get(event.value(0)).stream()
-                  .noneMatch(
-                      other ->
-                          !kubelet(other).isEmpty()
-                              || (KubeEventKind.NODE_NOT_READY.has(other)
-                                  && Math.abs(other.nanos() - event.nanos()) < STATUS_NANOS));
+                  .noneMatch(other ->
+                      !kubelet(other).isEmpty()
+                          || (KubeEventKind.NODE_NOT_READY.has(other)
+                              && Math.abs(other.nanos() - event.nanos()) < STATUS_NANOS));
       default -> false;
     };
   }
@@ -281,11 +280,10 @@ final class KubeNodeCauses {
     // A kubelet that starts on a cordoned node reports both states within a second.
     List<RealEvent> cordons = all.stream().filter(KubeEventKind.CORDONED::has).toList();
     var history = new ArrayList<>(all);
-    history.removeIf(
-        event ->
-            UNCORDONED.has(event)
-                && cordons.stream()
-                    .anyMatch(cordon -> Math.abs(cordon.nanos() - event.nanos()) < 2 * SECOND));
+    history.removeIf(event ->
+        UNCORDONED.has(event)
+            && cordons.stream()
+                .anyMatch(cordon -> Math.abs(cordon.nanos() - event.nanos()) < 2 * SECOND));
     boolean cordoned = file.node(node).orElseThrow().flag("spec.unschedulable");
     for (RealEvent event : history) {
       // A kubelet reports a cordon again after each start.

@@ -138,11 +138,10 @@ record KubePodCauses(
       addFailingProbe(pod, pod.failures(".*"));
     } else {
       pod.all(KubeEventKind.STARTED).stream()
-          .filter(
-              start ->
-                  isOfWorkingNode(start)
-                      && start.nanos() < pod.endNanos()
-                      && Pods.isReady(pod.imported))
+          .filter(start ->
+              isOfWorkingNode(start)
+                  && start.nanos() < pod.endNanos()
+                  && Pods.isReady(pod.imported))
           .forEach(this::die);
     }
   }

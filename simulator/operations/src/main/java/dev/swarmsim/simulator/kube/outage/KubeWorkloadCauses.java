@@ -207,12 +207,11 @@ final class KubeWorkloadCauses {
     }
     // A rollout may shrink another set first, and a repeated event has its time in whole seconds.
     changes.sort(
-        Comparator.comparingLong(
-            event ->
-                event.nanos()
-                    - (event.value(0).equals("up") && oldSize(event).orElse(0) == 0
-                        ? 3 * RealEvent.SECOND / 2
-                        : 0)));
+        Comparator.comparingLong(event ->
+            event.nanos()
+                - (event.value(0).equals("up") && oldSize(event).orElse(0) == 0
+                    ? 3 * RealEvent.SECOND / 2
+                    : 0)));
     return changes;
   }
 
@@ -221,14 +220,13 @@ final class KubeWorkloadCauses {
     String name = set.substring(set.indexOf('/') + 1);
     boolean known =
         changes.stream()
-            .anyMatch(
-                event ->
-                    event.value(1).equals(name)
-                        && event.value(0).equals(way)
-                        && (way.equals("up")
-                            ? oldSize(event).orElse(0) == 0
-                            : event.value(3).equals(to))
-                        && Math.abs(event.nanos() - nanos) < NEXT_POD_NANOS / 2);
+            .anyMatch(event ->
+                event.value(1).equals(name)
+                    && event.value(0).equals(way)
+                    && (way.equals("up")
+                        ? oldSize(event).orElse(0) == 0
+                        : event.value(3).equals(to))
+                    && Math.abs(event.nanos() - nanos) < NEXT_POD_NANOS / 2);
     // The name of a pod does not show its set if it was cut.
     if (!known && withoutSuffix(set).equals(workload.key())) {
       changes.add(
@@ -344,10 +342,9 @@ final class KubeWorkloadCauses {
               : pod.key;
       Optional<PodHistory> old =
           Optional.ofNullable(occupants.put(slot, pod))
-              .filter(
-                  one ->
-                      one.deletion.isPresent()
-                          && pod.firstNanos() - one.endNanos() < maxGapNanos(workload));
+              .filter(one ->
+                  one.deletion.isPresent()
+                      && pod.firstNanos() - one.endNanos() < maxGapNanos(workload));
       if (pod.isNew() || pod.first(KubeEventKind.PULL).isPresent()) {
         followRollouts(pod, slot, images.computeIfAbsent(slot, unknown -> new TreeMap<>()), old);
       }

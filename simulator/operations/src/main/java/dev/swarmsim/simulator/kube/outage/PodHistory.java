@@ -100,19 +100,18 @@ final class PodHistory {
     var starts = new TreeSet<>(all(KubeEventKind.STARTED).stream().map(RealEvent::nanos).toList());
     boolean crashed = crashes();
     boolean probes = first(PROBE_KILL).isPresent() || (!crashed && wasUnready(starts));
-    found.removeIf(
-        event ->
-            switch (KubeEventKind.of(event)) {
-              case POD_LOST, CRASH_LOOP -> false;
-              case PROBE_FAILED -> !probes;
-              case START_FAILED -> crashed;
-              default ->
-                  !starts
-                      .subSet(
-                          event.nanos(),
-                          Math.max(event.nanos(), events.getFirst().nanos() + START_NANOS))
-                      .isEmpty();
-            });
+    found.removeIf(event ->
+        switch (KubeEventKind.of(event)) {
+          case POD_LOST, CRASH_LOOP -> false;
+          case PROBE_FAILED -> !probes;
+          case START_FAILED -> crashed;
+          default ->
+              !starts
+                  .subSet(
+                      event.nanos(),
+                      Math.max(event.nanos(), events.getFirst().nanos() + START_NANOS))
+                  .isEmpty();
+        });
     warnings = List.copyOf(found);
   }
 
@@ -124,9 +123,8 @@ final class PodHistory {
     }
     RealEvent last = failures.getLast();
     if (failures.stream()
-        .allMatch(
-            event ->
-                !starts.subSet(event.nanos() - START_NANOS, event.nanos() + SECOND).isEmpty())) {
+        .allMatch(event ->
+            !starts.subSet(event.nanos() - START_NANOS, event.nanos() + SECOND).isEmpty())) {
       return failures.size() > 1 && endNanos() < last.nanos() + periodNanos(last);
     }
     return count(failures) >= probe(last).number("failureThreshold", 3)
@@ -236,10 +234,9 @@ final class PodHistory {
     RealEvent last = failures(".*").getLast();
     List<RealEvent> own =
         span.all().stream()
-            .filter(
-                event ->
-                    event.object().equals(key)
-                        && KubeEventKind.uid(event).equals(KubeEventKind.uid(last)))
+            .filter(event ->
+                event.object().equals(key)
+                    && KubeEventKind.uid(event).equals(KubeEventKind.uid(last)))
             .toList();
     boolean repeated =
         own.stream()

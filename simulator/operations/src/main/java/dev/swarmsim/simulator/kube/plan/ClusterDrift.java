@@ -80,31 +80,27 @@ public final class ClusterDrift {
       Map<String, Tree> before = byName(old, kind);
       Map<String, Tree> after = byName(now, kind);
       Stream.of(before, after)
-          .forEach(
-              objects ->
-                  objects
-                      .values()
-                      .removeIf(
-                          one ->
-                              !old.knows(kind, one.namespace())
-                                  || !now.knows(kind, one.namespace())));
+          .forEach(objects ->
+              objects
+                  .values()
+                  .removeIf(one ->
+                      !old.knows(kind, one.namespace()) || !now.knows(kind, one.namespace())));
       Stream.concat(before.keySet().stream(), after.keySet().stream())
           .distinct()
           .sorted(NaturalOrder.INSTANCE)
-          .forEachOrdered(
-              name -> {
-                Tree was = before.getOrDefault(name, Tree.EMPTY);
-                var workload = new KubeWorkload(kind.kind(), was.namespace(), was.name());
-                compare(
-                    kind,
-                    name,
-                    was,
-                    after.getOrDefault(name, Tree.EMPTY),
-                    DriftReport.moves(
-                        "ready pods",
-                        ran.getOrDefault(workload, Map.of()),
-                        runs.getOrDefault(workload, Map.of())));
-              });
+          .forEachOrdered(name -> {
+            Tree was = before.getOrDefault(name, Tree.EMPTY);
+            var workload = new KubeWorkload(kind.kind(), was.namespace(), was.name());
+            compare(
+                kind,
+                name,
+                was,
+                after.getOrDefault(name, Tree.EMPTY),
+                DriftReport.moves(
+                    "ready pods",
+                    ran.getOrDefault(workload, Map.of()),
+                    runs.getOrDefault(workload, Map.of())));
+          });
     }
     var warnings = new ArrayList<String>();
     if (!comparable) {

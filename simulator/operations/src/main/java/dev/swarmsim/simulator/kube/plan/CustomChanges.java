@@ -220,12 +220,11 @@ final class CustomChanges {
   private static List<ObjectChange.Setting> settings(List<CustomObject.Difference> differences) {
     Optional<String> hidden = Optional.of(Advice.HIDDEN);
     return differences.stream()
-        .map(
-            one ->
-                new ObjectChange.Setting(
-                    one.path().replaceFirst("^(spec|metadata)\\.", ""),
-                    hidden.filter(any -> one.before()),
-                    hidden.filter(any -> one.after())))
+        .map(one ->
+            new ObjectChange.Setting(
+                one.path().replaceFirst("^(spec|metadata)\\.", ""),
+                hidden.filter(any -> one.before()),
+                hidden.filter(any -> one.after())))
         .toList();
   }
 
@@ -253,9 +252,8 @@ final class CustomChanges {
     secret.ifPresent(secrets::add);
     stored
         .flatMap(CustomObject::secret)
-        .ifPresent(
-            old ->
-                doubts.addAll(new DroppedKeys(submitted, run.unknowns()).ofDerived(old, secret)));
+        .ifPresent(old ->
+            doubts.addAll(new DroppedKeys(submitted, run.unknowns()).ofDerived(old, secret)));
     List<ServiceReference> services = ServiceReference.in(next);
     List<String> named = services.stream().map(ServiceReference::key).toList();
     boolean redirected =
@@ -315,11 +313,10 @@ final class CustomChanges {
       CustomDefinition desired = CustomDefinition.of(object);
       differences =
           Optional.ofNullable(known.definitions().get(desired.kind()))
-              .map(
-                  present ->
-                      present.hasSpecOf(desired)
-                          ? List.of()
-                          : List.of(new CustomObject.Difference("spec", true, true)));
+              .map(present ->
+                  present.hasSpecOf(desired)
+                      ? List.of()
+                      : List.of(new CustomObject.Difference("spec", true, true)));
     } else {
       Optional<CustomObject> stored = known.find(object);
       if (stored.filter(one -> !one.canCompare()).isPresent()) {

@@ -214,10 +214,9 @@ public final class KubePlanner {
   /** Returns a line that ends: kubectl would wait for ever for a finalizer or a budget. */
   private static List<String> line(List<String> words) {
     KubectlCli.validate(StepWords.join(words))
-        .ifPresent(
-            error -> {
-              throw new RehearsalException(error);
-            });
+        .ifPresent(error -> {
+          throw new RehearsalException(error);
+        });
     String name = KubectlCli.command(words);
     List<String> options = options(words);
     if (options.stream().anyMatch(word -> word.matches("--dry-run(=(?!none$).*)?"))) {

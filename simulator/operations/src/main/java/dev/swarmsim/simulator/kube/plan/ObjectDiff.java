@@ -44,22 +44,20 @@ final class ObjectDiff {
     var newOrders = new TreeMap<String, List<String>>();
     SortedMap<String, String> old = fields(kind, before, withValues, oldOrders);
     SortedMap<String, String> now = fields(kind, after, withValues, newOrders);
-    oldOrders.forEach(
-        (path, names) -> {
-          List<String> others = newOrders.getOrDefault(path, List.of());
-          old.put(path + " (order)", moved(names, others));
-          now.put(path + " (order)", moved(others, names));
-        });
+    oldOrders.forEach((path, names) -> {
+      List<String> others = newOrders.getOrDefault(path, List.of());
+      old.put(path + " (order)", moved(names, others));
+      now.put(path + " (order)", moved(others, names));
+    });
     return Stream.concat(old.keySet().stream(), now.keySet().stream())
         .distinct()
         .sorted(NaturalOrder.INSTANCE)
         .filter(path -> !Objects.equals(old.get(path), now.get(path)))
-        .map(
-            path ->
-                new ObjectChange.Setting(
-                    path.replace("spec.template.spec.", "").replaceFirst("^(spec|metadata)\\.", ""),
-                    shown(old.get(path)),
-                    shown(now.get(path))))
+        .map(path ->
+            new ObjectChange.Setting(
+                path.replace("spec.template.spec.", "").replaceFirst("^(spec|metadata)\\.", ""),
+                shown(old.get(path)),
+                shown(now.get(path))))
         .toList();
   }
 
@@ -119,11 +117,10 @@ final class ObjectDiff {
         orders);
     // Nothing says which fields of a custom resource are private, and bytes have their placeholder
     // in Base64.
-    fields.replaceAll(
-        (path, value) ->
-            !withValues && (kind == ApiKind.CUSTOM || path.matches("(data|binaryData)\\..*"))
-                ? MASK.placeholder("", path, value)
-                : value);
+    fields.replaceAll((path, value) ->
+        !withValues && (kind == ApiKind.CUSTOM || path.matches("(data|binaryData)\\..*"))
+            ? MASK.placeholder("", path, value)
+            : value);
     return fields;
   }
 

@@ -86,9 +86,8 @@ public final class EtcdRecovery {
     // An etcd that was started without data has no object for any node.
     List<String> names =
         lost.stream()
-            .map(
-                name ->
-                    run.software().controlPlanes().contains(name) ? name : now.name(now.node(name)))
+            .map(name ->
+                run.software().controlPlanes().contains(name) ? name : now.name(now.node(name)))
             .filter(name -> run.software().infrastructure().machine(name).up())
             .distinct()
             .toList();
@@ -208,12 +207,11 @@ public final class EtcdRecovery {
       throw new RehearsalException(
           "--from must be a surviving control plane: " + Prose.list(candidates));
     }
-    return chosen.orElseGet(
-        () ->
-            Collections.max(
-                candidates,
-                Comparator.comparing(
-                    name -> software.node(name).etcd().map(EtcdMember::appliedIndex).orElse(0L))));
+    return chosen.orElseGet(() ->
+        Collections.max(
+            candidates,
+            Comparator.comparing(
+                name -> software.node(name).etcd().map(EtcdMember::appliedIndex).orElse(0L))));
   }
 
   /** Returns the cluster as the steps assume it, with a new machine for each lost one. */

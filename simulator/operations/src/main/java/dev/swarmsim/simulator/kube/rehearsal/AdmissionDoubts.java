@@ -172,10 +172,9 @@ final class AdmissionDoubts {
   List<String> ofPending(KubeState state, Tree pod) {
     return predecessor(pod).filter(old -> isPlacedOtherwise(old, pod)).stream()
         .flatMap(old -> gates(state).stream())
-        .filter(
-            gate ->
-                gate.kind() == ApiKind.MUTATING_WEBHOOKS
-                    && selects(state, gate, "CREATE", ApiKind.POD, "", List.of(pod)))
+        .filter(gate ->
+            gate.kind() == ApiKind.MUTATING_WEBHOOKS
+                && selects(state, gate, "CREATE", ApiKind.POD, "", List.of(pod)))
         .flatMap(gate -> doubt(gate, "may change where pods fit").stream())
         .toList();
   }
@@ -215,11 +214,9 @@ final class AdmissionDoubts {
                       ApiKind.SERVICE,
                       gate.rules().text("clientConfig.service.namespace"),
                       gate.rules().text("clientConfig.service.name"))
-                  .filter(
-                      service ->
-                          service.namespace().equals(pod.namespace())
-                              && Selector.ofLabels(service.tree("spec.selector"))
-                                  .matches(pod.labels()))
+                  .filter(service ->
+                      service.namespace().equals(pod.namespace())
+                          && Selector.ofLabels(service.tree("spec.selector")).matches(pod.labels()))
                   .isPresent();
           doubts.add(
               ownPod
@@ -269,10 +266,9 @@ final class AdmissionDoubts {
                 .flatMap(kind -> known.all(kind).stream())
                 .filter(one -> one.uid().equals(owner.text("uid")))
             : known.all(ApiKind.CONTROLLER_REVISION).stream()
-                .filter(
-                    one ->
-                        Owners.controller(one).text("uid").equals(owner.text("uid"))
-                            && one.name().endsWith(revision))
+                .filter(one ->
+                    Owners.controller(one).text("uid").equals(owner.text("uid"))
+                        && one.name().endsWith(revision))
                 .map(one -> one.tree("data")))
         .findFirst()
         .orElse(Tree.EMPTY)
@@ -292,19 +288,16 @@ final class AdmissionDoubts {
     Optional<Tree> service =
         before.objects().find(ApiKind.SERVICE, reference.text("namespace"), reference.text("name"));
     return service
-        .map(
-            one ->
-                one.has("spec.selector")
-                    && before
-                        .objects()
-                        .selected(
-                            ApiKind.POD,
-                            one.namespace(),
-                            Selector.ofLabels(one.tree("spec.selector")))
-                        .stream()
-                        .filter(before::serves)
-                        .map(before::workload)
-                        .allMatch(interrupted))
+        .map(one ->
+            one.has("spec.selector")
+                && before
+                    .objects()
+                    .selected(
+                        ApiKind.POD, one.namespace(), Selector.ofLabels(one.tree("spec.selector")))
+                    .stream()
+                    .filter(before::serves)
+                    .map(before::workload)
+                    .allMatch(interrupted))
         .orElse(true);
   }
 
@@ -347,24 +340,21 @@ final class AdmissionDoubts {
     if (!room.isEmpty()) {
       podsOn.apply(Pods.node(pod)).stream()
           .filter(Pods::isActive)
-          .map(
-              one ->
-                  before
-                      .objects()
-                      .find(ApiKind.POD, one.key())
-                      .filter(same -> same.uid().equals(one.uid()))
-                      .or(() -> predecessor(one))
-                      .orElse(one))
-          .forEach(
-              one ->
-                  Pods.resources(one, "requests")
-                      .forEach((name, amount) -> requested.merge(name, amount, Quantity::plus)));
+          .map(one ->
+              before
+                  .objects()
+                  .find(ApiKind.POD, one.key())
+                  .filter(same -> same.uid().equals(one.uid()))
+                  .or(() -> predecessor(one))
+                  .orElse(one))
+          .forEach(one ->
+              Pods.resources(one, "requests")
+                  .forEach((name, amount) -> requested.merge(name, amount, Quantity::plus)));
     }
     return requested.entrySet().stream()
-        .anyMatch(
-            sum ->
-                room.get(sum.getKey()) == null
-                    ? sum.getValue().millis() > 0
-                    : sum.getValue().compareTo(Quantity.parse(room.value(sum.getKey()))) > 0);
+        .anyMatch(sum ->
+            room.get(sum.getKey()) == null
+                ? sum.getValue().millis() > 0
+                : sum.getValue().compareTo(Quantity.parse(room.value(sum.getKey()))) > 0);
   }
 }

@@ -114,11 +114,10 @@ final class KubeQuiescence {
       case VOLUME_ATTACHMENT -> {
         // A pod that has waited for its disk begins to start only now.
         DiskUse.ofAttachment(probe.objects(), after)
-            .ifPresent(
-                disk ->
-                    disk.podsByNode()
-                        .getOrDefault(after.text("spec.nodeName"), List.of())
-                        .forEach(pod -> progressNanos.put(pod.uid(), now)));
+            .ifPresent(disk ->
+                disk.podsByNode()
+                    .getOrDefault(after.text("spec.nodeName"), List.of())
+                    .forEach(pod -> progressNanos.put(pod.uid(), now)));
         busy(now, QUIET_NANOS);
       }
 
@@ -223,11 +222,10 @@ final class KubeQuiescence {
         awaited
             .flatMap(pod -> probe.objects().find(ApiKind.POD, pod.key()))
             .filter(pod -> isInTransition(pod, nowNanos))
-            .or(
-                () ->
-                    probe.objects().unsorted(ApiKind.POD).stream()
-                        .filter(pod -> isInTransition(pod, nowNanos))
-                        .findFirst());
+            .or(() ->
+                probe.objects().unsorted(ApiKind.POD).stream()
+                    .filter(pod -> isInTransition(pod, nowNanos))
+                    .findFirst());
     return awaited.isEmpty();
   }
 
@@ -236,11 +234,10 @@ final class KubeQuiescence {
     return deletedNodes.stream()
         .filter(node -> probe.objects().find(ApiKind.NODE, "", node).isEmpty())
         .flatMap(node -> probe.objects().podsOn(node).stream())
-        .anyMatch(
-            pod ->
-                !Pods.isFinished(pod)
-                    && !KubeWorkload.isMirror(pod)
-                    && !ApiKind.DAEMON_SET.controls(pod));
+        .anyMatch(pod ->
+            !Pods.isFinished(pod)
+                && !KubeWorkload.isMirror(pod)
+                && !ApiKind.DAEMON_SET.controls(pod));
   }
 
   /** Returns whether an autoscaler has yet to bring its workload within its limits. */
@@ -249,11 +246,10 @@ final class KubeQuiescence {
     return ApiKind.of(target)
         .flatMap(kind -> probe.objects().find(kind, scaler.namespace(), target.text("name")))
         .map(one -> one.number("spec.replicas"))
-        .filter(
-            replicas ->
-                replicas > 0
-                    && (replicas < scaler.number("spec.minReplicas")
-                        || replicas > scaler.number("spec.maxReplicas")))
+        .filter(replicas ->
+            replicas > 0
+                && (replicas < scaler.number("spec.minReplicas")
+                    || replicas > scaler.number("spec.maxReplicas")))
         .isPresent();
   }
 
@@ -323,24 +319,21 @@ final class KubeQuiescence {
     return loops(pod)
         || PodState.waiting(pod)
             .map(status -> status.text("state.waiting.reason"))
-            .filter(
-                reason ->
-                    reason.equals("CrashLoopBackOff")
-                        ? KubeProbe.restarts(pod) >= LOOP_RESTARTS
-                        : !reason.equals("ErrImagePull"))
+            .filter(reason ->
+                reason.equals("CrashLoopBackOff")
+                    ? KubeProbe.restarts(pod) >= LOOP_RESTARTS
+                    : !reason.equals("ErrImagePull"))
             .isPresent();
   }
 
   private static long probesNanos(Tree pod) {
     return Times.seconds(
         Pods.allContainers(pod).stream()
-            .flatMap(
-                container ->
-                    Stream.of(container.tree("startupProbe"), container.tree("readinessProbe")))
-            .mapToLong(
-                probe ->
-                    probe.number("initialDelaySeconds")
-                        + probe.number("periodSeconds") * probe.number("successThreshold"))
+            .flatMap(container ->
+                Stream.of(container.tree("startupProbe"), container.tree("readinessProbe")))
+            .mapToLong(probe ->
+                probe.number("initialDelaySeconds")
+                    + probe.number("periodSeconds") * probe.number("successThreshold"))
             .sum());
   }
 }

@@ -263,12 +263,11 @@ public final class KubeState implements NodeInventory<Tree> {
           .forEach(
               object -> names.add(kind == ApiKind.NAMESPACE ? object.name() : object.namespace()));
     }
-    serving.forEach(
-        (uid, pod) -> {
-          if (!other.serving.containsKey(uid)) {
-            names.add(pod.namespace());
-          }
-        });
+    serving.forEach((uid, pod) -> {
+      if (!other.serving.containsKey(uid)) {
+        names.add(pod.namespace());
+      }
+    });
     up.stream()
         .filter(node -> !other.isUp(node))
         .flatMap(node -> objects.podsOn(node).stream())

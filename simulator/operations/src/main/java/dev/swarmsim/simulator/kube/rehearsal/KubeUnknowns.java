@@ -118,21 +118,19 @@ public final class KubeUnknowns {
   /** Returns the operator that owns an object, and may undo a change of it. */
   public Optional<String> ofChange(Tree object) {
     return operatorOf(object)
-        .map(
-            kind ->
-                assumptions.likelyHarm(
-                    "the owner " + kind + ", which may undo the change",
-                    "The operator undoes the change; make it in the " + kind + "."));
+        .map(kind ->
+            assumptions.likelyHarm(
+                "the owner " + kind + ", which may undo the change",
+                "The operator undoes the change; make it in the " + kind + "."));
   }
 
   /** Returns the operator that owns a budget, and may lift it for a drain. */
   public Optional<String> ofBudget(Tree budget) {
     return operatorOf(budget)
-        .map(
-            kind ->
-                withStandIn(
-                    "the controller of " + kind + ", which may lift its budget",
-                    AssumptionForm.LIFTS.of(kind)));
+        .map(kind ->
+            withStandIn(
+                "the controller of " + kind + ", which may lift its budget",
+                AssumptionForm.LIFTS.of(kind)));
   }
 
   /** Returns the doubt about a webhook that is meant for evictions. */
@@ -197,10 +195,9 @@ public final class KubeUnknowns {
         .ifPresent(
             label -> assumptions.use(AssumptionForm.GROWS, one -> one.subjects().contains(label)));
     file.filter(known -> known.unsavedOwners().own(object) || operatorOf(object).isPresent())
-        .ifPresent(
-            any ->
-                assumptions.use(
-                    AssumptionForm.REPLACES, naming(StandIns.kindOf(StandIns.ownerOf(object)))));
+        .ifPresent(any ->
+            assumptions.use(
+                AssumptionForm.REPLACES, naming(StandIns.kindOf(StandIns.ownerOf(object)))));
   }
 
   private static String controller(String kind) {
@@ -253,40 +250,33 @@ public final class KubeUnknowns {
               assumptions.likelyHarm(
                   doubt + " of another sort",
                   "Some pods stay pending, since no present node has their labels."))
-          .filter(
-              any ->
-                  volumes.stream()
-                      .noneMatch(
-                          volume -> volume.has("spec.local") || volume.has("spec.hostPath")));
+          .filter(any ->
+              volumes.stream()
+                  .noneMatch(volume -> volume.has("spec.local") || volume.has("spec.hostPath")));
     }
     return matching.stream()
-        .filter(
-            node ->
-                GrowingGroups.isMember(node, "*")
-                    && state.label(node, "zone").filter(lostZones::contains).isEmpty())
+        .filter(node ->
+            GrowingGroups.isMember(node, "*")
+                && state.label(node, "zone").filter(lostZones::contains).isEmpty())
         .filter(
             node -> suits.test(node.with("metadata.name", "new").withLabel(Nodes.HOSTNAME, "new")))
-        .filter(
-            node ->
-                Nodes.tolerates(
-                    pod.tree("spec"),
-                    Nodes.taints(node).stream()
-                        .filter(taint -> !taint.text("key").startsWith("node.kubernetes.io/"))
-                        .toList()))
-        .filter(
-            node ->
-                !assumptions.use(
-                    AssumptionForm.GROWS,
-                    one -> GrowingGroups.isMember(node, one.subjects().getFirst())))
+        .filter(node ->
+            Nodes.tolerates(
+                pod.tree("spec"),
+                Nodes.taints(node).stream()
+                    .filter(taint -> !taint.text("key").startsWith("node.kubernetes.io/"))
+                    .toList()))
+        .filter(node ->
+            !assumptions.use(
+                AssumptionForm.GROWS,
+                one -> GrowingGroups.isMember(node, one.subjects().getFirst())))
         .findFirst()
         .map(GrowingGroups::labelOf)
-        .map(
-            label ->
-                assumptions.settledBy(
-                    doubt + (label.equals("*") ? "" : " to " + label),
-                    AssumptionForm.GROWS.of(
-                        label,
-                        Integer.toString(2 * GrowingGroups.members(capture, label).size()))));
+        .map(label ->
+            assumptions.settledBy(
+                doubt + (label.equals("*") ? "" : " to " + label),
+                AssumptionForm.GROWS.of(
+                    label, Integer.toString(2 * GrowingGroups.members(capture, label).size()))));
   }
 
   /** Returns why a pod that blocks a drain on the copy may not do so in the real cluster. */
@@ -405,21 +395,16 @@ public final class KubeUnknowns {
     return file.isEmpty() || old.isEmpty()
         ? List.of()
         : state.objects().in(ApiKind.SERVICE, workload.namespace()).stream()
-            .filter(
-                one ->
-                    !one.has("spec.selector")
-                        && !one.has("spec.externalName")
-                        && one.has("spec.ports"))
-            .filter(
-                one ->
-                    one.name().equals(workload.name())
-                        || (!one.labels().isEmpty()
-                            && Selector.ofLabels(one.labels()).matches(old.getFirst().labels())))
-            .map(
-                one ->
-                    "whatever updates the endpoints of the service "
-                        + one.key()
-                        + ", which has no selector")
+            .filter(one ->
+                !one.has("spec.selector") && !one.has("spec.externalName") && one.has("spec.ports"))
+            .filter(one ->
+                one.name().equals(workload.name())
+                    || (!one.labels().isEmpty()
+                        && Selector.ofLabels(one.labels()).matches(old.getFirst().labels())))
+            .map(one ->
+                "whatever updates the endpoints of the service "
+                    + one.key()
+                    + ", which has no selector")
             .toList();
   }
 
@@ -456,10 +441,9 @@ public final class KubeUnknowns {
    */
   public Optional<Long> startNanos(Tree pod) {
     return file.stream()
-        .flatMap(
-            known ->
-                pod.trees("spec.containers").stream()
-                    .flatMap(container -> known.programs().startNanos(pod, container).stream()))
+        .flatMap(known ->
+            pod.trees("spec.containers").stream()
+                .flatMap(container -> known.programs().startNanos(pod, container).stream()))
         .max(Comparator.naturalOrder());
   }
 
@@ -478,11 +462,10 @@ public final class KubeUnknowns {
   /** Returns the webhooks of a cluster, which its copy may lack. */
   public List<Tree> webhooks(KubeState state) {
     return Stream.of(ApiKind.MUTATING_WEBHOOKS, ApiKind.VALIDATING_WEBHOOKS)
-        .flatMap(
-            kind ->
-                Stream.concat(
-                    file.stream().flatMap(known -> known.capture().all(kind).stream()),
-                    state.objects().all(kind).stream()))
+        .flatMap(kind ->
+            Stream.concat(
+                file.stream().flatMap(known -> known.capture().all(kind).stream()),
+                state.objects().all(kind).stream()))
         .flatMap(one -> one.trees("webhooks").stream())
         .toList();
   }

@@ -46,17 +46,15 @@ public record KubeWorkload(String kind, String namespace, String name)
     // Only these two have a built-in controller, which also ends a cycle of owners.
     return known
         .filter(one -> kind == ApiKind.POD && (one == ApiKind.REPLICA_SET || one == ApiKind.JOB))
-        .flatMap(
-            one ->
-                objects
-                    .find(one, object.namespace(), owner.text("name"))
-                    .map(found -> of(one, found, objects)))
-        .orElseGet(
-            () ->
-                new KubeWorkload(
-                    known.map(ApiKind::kind).orElse(ApiKind.qualifiedKind(owner)),
-                    object.namespace(),
-                    owner.text("name")));
+        .flatMap(one ->
+            objects
+                .find(one, object.namespace(), owner.text("name"))
+                .map(found -> of(one, found, objects)))
+        .orElseGet(() ->
+            new KubeWorkload(
+                known.map(ApiKind::kind).orElse(ApiKind.qualifiedKind(owner)),
+                object.namespace(),
+                owner.text("name")));
   }
 
   /** Returns the template of a workload's object, or a pod itself. */

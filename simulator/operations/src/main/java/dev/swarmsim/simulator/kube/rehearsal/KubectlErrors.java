@@ -112,11 +112,10 @@ public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefi
       Matcher custom = UNKNOWN_KIND.matcher(line);
       Optional<ApiKind> unread =
           ApiKind.BUILT_IN.stream()
-              .filter(
-                  kind ->
-                      line.contains("(NotFound)")
-                          && line.matches(".*: " + kind.plural() + "[. ].*")
-                          && !unknown.apply(kind).isEmpty())
+              .filter(kind ->
+                  line.contains("(NotFound)")
+                      && line.matches(".*: " + kind.plural() + "[. ].*")
+                      && !unknown.apply(kind).isEmpty())
               .findFirst();
       if (!unknown.apply(ApiKind.DEFINITION).isEmpty()
           && custom.find()
@@ -167,15 +166,14 @@ public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefi
     // Nothing says which fields of a custom resource are private.
     boolean custom = write.request().kind() == ApiKind.CUSTOM;
     return causes.stream()
-        .map(
-            cause -> {
-              String field = cause.text("field");
-              String message = cause.text("message");
-              return (field.isEmpty() ? "" : field + ": ")
-                  + (withValues
-                      ? message
-                      : withoutValue(message, custom || PRIVATE_FIELD.matcher(field).matches()));
-            })
+        .map(cause -> {
+          String field = cause.text("field");
+          String message = cause.text("message");
+          return (field.isEmpty() ? "" : field + ": ")
+              + (withValues
+                  ? message
+                  : withoutValue(message, custom || PRIVATE_FIELD.matcher(field).matches()));
+        })
         .collect(Collectors.joining("; "));
   }
 
@@ -209,11 +207,10 @@ public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefi
                     .filter(word -> !word.matches("patch|annotate|--[a-z-]*"))
                     .map(word -> word.replaceFirst("^--[a-z-]+=", ""))
                     .filter(word -> !word.isEmpty())
-                    .map(
-                        word ->
-                            "|(?<!\\w)"
-                                + Pattern.quote(word.lines().findFirst().orElse(word))
-                                + "(?!\\w)")
+                    .map(word ->
+                        "|(?<!\\w)"
+                            + Pattern.quote(word.lines().findFirst().orElse(word))
+                            + "(?!\\w)")
                     .collect(Collectors.joining("", "[\"\\[]|: | \\(", "")))
             .matcher(line);
     return !start.find(prefix.length())

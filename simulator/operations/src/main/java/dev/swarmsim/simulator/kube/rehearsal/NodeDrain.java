@@ -48,9 +48,8 @@ public record NodeDrain(
     List<Tree> unmanaged = pods.stream().filter(pod -> Owners.controller(pod).isEmpty()).toList();
     List<Tree> withLocalData =
         pods.stream()
-            .filter(
-                pod ->
-                    pod.trees("spec.volumes").stream().anyMatch(volume -> volume.has("emptyDir")))
+            .filter(pod ->
+                pod.trees("spec.volumes").stream().anyMatch(volume -> volume.has("emptyDir")))
             .toList();
     var words = new ArrayList<>(List.of("drain", node, "--ignore-daemonsets"));
     if (!withLocalData.isEmpty()) {

@@ -70,12 +70,11 @@ final class PodRejections {
     }
     Tree object = change.object();
     if (ADMITTING.contains(change.kind())) {
-      rejections.forEach(
-          (owner, last) -> {
-            if (object.namespace().isEmpty() || object.namespace().equals(last.namespace())) {
-              outdated.add(owner);
-            }
-          });
+      rejections.forEach((owner, last) -> {
+        if (object.namespace().isEmpty() || object.namespace().equals(last.namespace())) {
+          outdated.add(owner);
+        }
+      });
     } else if (KubeWorkload.KINDS.contains(change.kind())
         && !change.before().tree("spec").equals(change.after().tree("spec"))) {
       rejections.remove(object.uid());

@@ -113,11 +113,8 @@ public final class PodShortfalls {
   private static String place(Tree volume) {
     return volume.trees("spec.nodeAffinity.required.nodeSelectorTerms").stream()
         .flatMap(term -> term.trees("matchExpressions").stream())
-        .map(
-            one ->
-                one.text("key").replaceFirst(".*/", "")
-                    + "="
-                    + String.join("|", one.texts("values")))
+        .map(one ->
+            one.text("key").replaceFirst(".*/", "") + "=" + String.join("|", one.texts("values")))
         .distinct()
         .collect(Collectors.joining(", "));
   }
@@ -159,22 +156,20 @@ public final class PodShortfalls {
   private static Optional<Harm.Reason> withoutFiles(KubeState state, Tree pod) {
     return pod.trees("spec.volumes").stream()
         .filter(any -> Pods.phase(pod).equals("Pending"))
-        .flatMap(
-            volume ->
-                Stream.concat(
-                    missing(state, pod, ApiKind.CONFIG_MAP, volume.tree("configMap")),
-                    missing(state, pod, ApiKind.SECRET, volume.tree("secret"))))
+        .flatMap(volume ->
+            Stream.concat(
+                missing(state, pod, ApiKind.CONFIG_MAP, volume.tree("configMap")),
+                missing(state, pod, ApiKind.SECRET, volume.tree("secret"))))
         .findFirst()
         .map(message -> KubeMessages.ofKubelet(pod, message));
   }
 
   private static Stream<String> missing(KubeState state, Tree pod, ApiKind kind, Tree source) {
     return Stream.of(source.text("secretName", source.text("name")))
-        .filter(
-            name ->
-                !name.isEmpty()
-                    && !source.flag("optional")
-                    && state.objects().find(kind, pod.namespace(), name).isEmpty())
+        .filter(name ->
+            !name.isEmpty()
+                && !source.flag("optional")
+                && state.objects().find(kind, pod.namespace(), name).isEmpty())
         .map(name -> "%s \"%s\" not found".formatted(kind.resource().singular(), name));
   }
 

@@ -47,9 +47,8 @@ public record UserWrite(ApiRequest request, Tree before, ApiResult result) {
         .edit(
             "metadata",
             metadata ->
-                metadata.mapValues(
-                    (key, value) ->
-                        key.matches("resourceVersion|generation|managedFields") ? null : value))
+                metadata.mapValues((key, value) ->
+                    key.matches("resourceVersion|generation|managedFields") ? null : value))
         .put("apiVersion", null)
         .put("kind", null)
         .put("status", null);

@@ -366,11 +366,10 @@ public final class KubeLosses implements LossStudy<Tree> {
   /** Returns whether the controller of a pod that stays Terminating asks for another. */
   private boolean isReplaced(Tree pod) {
     return ApiKind.of(Owners.controller(pod))
-            .filter(
-                kind ->
-                    kind != ApiKind.STATEFUL_SET
-                        && kind != ApiKind.DAEMON_SET
-                        && !before.owner(pod).isEmpty())
+            .filter(kind ->
+                kind != ApiKind.STATEFUL_SET
+                    && kind != ApiKind.DAEMON_SET
+                    && !before.owner(pod).isEmpty())
             .isPresent()
         || unknowns.isReplacedByOperator(before.objects(), pod);
   }

@@ -113,13 +113,10 @@ final class QuotaRoom {
       Tree quota, Map<String, Quantity> used, Map<String, Quantity> use) {
     Tree hard = quota.tree("status.hard");
     return hard.keys().stream()
-        .filter(
-            name ->
-                used.containsKey(name)
-                    && use.getOrDefault(name, Quantity.ZERO).amount().signum() > 0)
-        .filter(
-            name ->
-                used.get(name).plus(use.get(name)).compareTo(Quantity.parse(hard.value(name))) > 0)
+        .filter(name ->
+            used.containsKey(name) && use.getOrDefault(name, Quantity.ZERO).amount().signum() > 0)
+        .filter(name ->
+            used.get(name).plus(use.get(name)).compareTo(Quantity.parse(hard.value(name))) > 0)
         .toList();
   }
 
@@ -127,13 +124,10 @@ final class QuotaRoom {
   private static List<String> unstated(Tree quota, Tree pod) {
     return quota.tree("status.hard").keys().stream()
         .filter(name -> name.matches("(requests\\.|limits\\.)?(cpu|memory)"))
-        .filter(
-            name ->
-                Pods.allContainers(pod).stream()
-                    .anyMatch(
-                        one ->
-                            !one.has(
-                                "resources." + (name.contains(".") ? name : "requests." + name))))
+        .filter(name ->
+            Pods.allContainers(pod).stream()
+                .anyMatch(one ->
+                    !one.has("resources." + (name.contains(".") ? name : "requests." + name))))
         .toList();
   }
 }

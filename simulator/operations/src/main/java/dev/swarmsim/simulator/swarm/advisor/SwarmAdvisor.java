@@ -43,18 +43,16 @@ public final class SwarmAdvisor implements Advisor<Rehearsal, Node> {
   public List<String> notes(ScenarioSpec cluster) {
     var notes = new ArrayList<String>();
     SwarmFile.of(cluster)
-        .ifPresent(
-            file -> {
-              notes.add(
-                  "Simulated on the swarm as imported at "
-                      + file.capturedAt().truncatedTo(ChronoUnit.SECONDS)
-                      + ".");
-              file.notes().stream()
-                  .filter(
-                      note ->
-                          !note.endsWith(HiddenValues.NOTE_ENDING) || !file.hidden().canCompare())
-                  .forEach(note -> notes.add("Import: " + note));
-            });
+        .ifPresent(file -> {
+          notes.add(
+              "Simulated on the swarm as imported at "
+                  + file.capturedAt().truncatedTo(ChronoUnit.SECONDS)
+                  + ".");
+          file.notes().stream()
+              .filter(
+                  note -> !note.endsWith(HiddenValues.NOTE_ENDING) || !file.hidden().canCompare())
+              .forEach(note -> notes.add("Import: " + note));
+        });
     return notes;
   }
 

@@ -46,13 +46,12 @@ final class AddressRule {
   static Stream<Weakness> find(AuditedSwarm swarm) {
     return swarm.state().store().all(ObjectKind.NETWORK).stream()
         .sorted(Comparator.comparing(ObjectKind.NETWORK::name, NaturalOrder.INSTANCE))
-        .flatMap(
-            network ->
-                swarm
-                    .headroom()
-                    .addresses(network.getId())
-                    .flatMap(usage -> judge(swarm, network, usage))
-                    .stream());
+        .flatMap(network ->
+            swarm
+                .headroom()
+                .addresses(network.getId())
+                .flatMap(usage -> judge(swarm, network, usage))
+                .stream());
   }
 
   private static Optional<Weakness> judge(AuditedSwarm swarm, Network network, AddressUsage usage) {
@@ -103,11 +102,10 @@ final class AddressRule {
             .collect(Collectors.groupingBy(Task::getNodeId, Collectors.counting()));
     long moved =
         swarm.failures().stream()
-            .mapToLong(
-                loss ->
-                    loss.nodes().stream()
-                        .mapToLong(node -> tasksByNode.getOrDefault(node.getId(), 0L))
-                        .sum())
+            .mapToLong(loss ->
+                loss.nodes().stream()
+                    .mapToLong(node -> tasksByNode.getOrDefault(node.getId(), 0L))
+                    .sum())
             .max()
             .orElse(0);
     return moved
@@ -165,17 +163,16 @@ final class AddressRule {
       create.add("--internal");
     }
     new TreeMap<>(network.getSpec().getDriver().getOptionsMap())
-        .forEach(
-            (key, value) -> {
-              if (!key.equals(Networks.VXLAN_OPTION)) {
-                create.addAll(
-                    List.of(
-                        "--opt",
-                        value.isEmpty()
-                            ? key
-                            : key + "=" + (HiddenValues.isHidden(value) ? "YOUR-VALUE" : value)));
-              }
-            });
+        .forEach((key, value) -> {
+          if (!key.equals(Networks.VXLAN_OPTION)) {
+            create.addAll(
+                List.of(
+                    "--opt",
+                    value.isEmpty()
+                        ? key
+                        : key + "=" + (HiddenValues.isHidden(value) ? "YOUR-VALUE" : value)));
+          }
+        });
     create.add(name);
     var connected = new Remedy(List.of(create), "", "");
     Remedy direct = connected;
@@ -222,10 +219,9 @@ final class AddressRule {
     return IntStream.iterate(254, second -> second > 0, second -> second - 1)
         .mapToObj(second -> Subnet.parse("10." + second + ".0.0/" + prefix).orElseThrow())
         .filter(subnet -> used.stream().noneMatch(subnet::overlaps))
-        .filter(
-            subnet ->
-                state.nodes().stream()
-                    .noneMatch(node -> subnet.contains(node.getStatus().getAddress())))
+        .filter(subnet ->
+            state.nodes().stream()
+                .noneMatch(node -> subnet.contains(node.getStatus().getAddress())))
         .findFirst();
   }
 

@@ -74,11 +74,10 @@ final class AuditedSwarm {
       if (outcome.quorum()) {
         outcome
             .shortages()
-            .forEach(
-                shortage ->
-                    setbacks
-                        .computeIfAbsent(shortage.service(), name -> new ArrayList<>())
-                        .add(new Setback(loss, shortage)));
+            .forEach(shortage ->
+                setbacks
+                    .computeIfAbsent(shortage.service(), name -> new ArrayList<>())
+                    .add(new Setback(loss, shortage)));
       }
     }
   }

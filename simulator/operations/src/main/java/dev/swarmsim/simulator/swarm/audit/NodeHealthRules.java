@@ -38,9 +38,8 @@ final class NodeHealthRules {
     Stream<Weakness> ofNodes =
         downNodes(swarm)
             .filter(node -> mayExpire(swarm, node))
-            .map(
-                node ->
-                    down(swarm, node, SwarmRule.CERTIFICATE, Severity.MEDIUM, expiry(swarm, node)));
+            .map(node ->
+                down(swarm, node, SwarmRule.CERTIFICATE, Severity.MEDIUM, expiry(swarm, node)));
     return Stream.concat(
         Stream.of(swarm.rootValidity().map(NodeHealthRules::root), shortValidity(swarm))
             .flatMap(Optional::stream),

@@ -79,10 +79,8 @@ final class PlacementRemedies {
     // A service that needs a manager's API would not work without this constraint.
     List<String> removable =
         constraints.stream()
-            .filter(
-                text ->
-                    !text.strip().startsWith("node.role")
-                        && !text.strip().startsWith("node.platform"))
+            .filter(text ->
+                !text.strip().startsWith("node.role") && !text.strip().startsWith("node.platform"))
             .toList();
     String binds =
         ServiceTraits.binds(service).isEmpty()
@@ -114,14 +112,10 @@ final class PlacementRemedies {
       return remedies;
     }
     Remedy spread = spread(swarm, service).getFirst();
-    remedies.replaceAll(
-        remedy -> {
-          String source = joined(", and ", remedy.source(), spread.source());
-          return remedy
-              .then(spread)
-              .provided(remedy.condition())
-              .inSource(ofStack(service, source));
-        });
+    remedies.replaceAll(remedy -> {
+      String source = joined(", and ", remedy.source(), spread.source());
+      return remedy.then(spread).provided(remedy.condition()).inSource(ofStack(service, source));
+    });
     return remedies;
   }
 
@@ -202,11 +196,10 @@ final class PlacementRemedies {
     List<String> others =
         swarm.state().services().stream()
             .filter(other -> !other.getId().equals(service.getId()))
-            .filter(
-                other ->
-                    SwarmState.localMounts(other).stream()
-                        .map(Mount::getSource)
-                        .anyMatch(volumes::contains))
+            .filter(other ->
+                SwarmState.localMounts(other).stream()
+                    .map(Mount::getSource)
+                    .anyMatch(volumes::contains))
             .map(ServiceTraits::name)
             .toList();
     return remedy
@@ -307,12 +300,10 @@ final class PlacementRemedies {
         .filter(zone -> service.getSpec().getTask().getPlacement().getSpreadCount() == 0)
         .findFirst()
         .map(PlacementRemedies::descriptor)
-        .map(
-            label ->
-                DockerRemedies.update(service, "--placement-pref-add", "spread=" + label)
-                    .inSource(
-                        ofStack(
-                            service, "add spread: " + label + " to deploy.placement.preferences")));
+        .map(label ->
+            DockerRemedies.update(service, "--placement-pref-add", "spread=" + label)
+                .inSource(
+                    ofStack(service, "add spread: " + label + " to deploy.placement.preferences")));
   }
 
   private static String descriptor(Loss<Node> zone) {

@@ -76,9 +76,8 @@ final class ServiceTraits {
     Map<String, String> labels = service.getSpec().getAnnotations().getLabelsMap();
     return !"false".equalsIgnoreCase(labels.get("traefik.enable"))
         && labels.keySet().stream()
-            .anyMatch(
-                key ->
-                    key.matches(
-                        "traefik\\.(port|frontend\\..+|(http|tcp|udp)\\.(routers|services)\\..+)"));
+            .anyMatch(key ->
+                key.matches(
+                    "traefik\\.(port|frontend\\..+|(http|tcp|udp)\\.(routers|services)\\..+)"));
   }
 }

@@ -53,11 +53,10 @@ final class StackDiff {
 
     void write(String indent, List<String> out) {
       lines.forEach(line -> out.add(line.charAt(0) + indent + line.substring(1)));
-      keys.forEach(
-          (key, inner) -> {
-            out.add(" " + indent + YamlScalars.key(key) + ":");
-            inner.write(indent + "  ", out);
-          });
+      keys.forEach((key, inner) -> {
+        out.add(" " + indent + YamlScalars.key(key) + ":");
+        inner.write(indent + "  ", out);
+      });
     }
   }
 
@@ -175,9 +174,8 @@ final class StackDiff {
     List<String> lines = own("deploy", "placement").lines;
     boolean emptied = added.isEmpty() && removed.containsAll(old);
     lines.add((old.isEmpty() ? "+" : emptied ? "-" : " ") + "constraints:");
-    old.forEach(
-        item ->
-            lines.add((removed.contains(item) ? "-" : " ") + "  - " + YamlScalars.inFlow(item)));
+    old.forEach(item ->
+        lines.add((removed.contains(item) ? "-" : " ") + "  - " + YamlScalars.inFlow(item)));
     added.forEach(item -> lines.add("+  - " + YamlScalars.inFlow(item)));
     if (emptied) {
       lines.add("+constraints: []");

@@ -37,9 +37,8 @@ final class SwarmCapacity {
               now.replicas(),
               now.limit(),
               Optional.ofNullable(after.get(service.getId()))
-                  .map(
-                      worst ->
-                          new CapacityReport.AfterLoss(worst.loss().name(), worst.replicas()))));
+                  .map(worst ->
+                      new CapacityReport.AfterLoss(worst.loss().name(), worst.replicas()))));
     }
     long unreserved =
         state.services().stream()

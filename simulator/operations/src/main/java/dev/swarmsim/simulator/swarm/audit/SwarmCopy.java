@@ -142,10 +142,8 @@ public final class SwarmCopy implements AuditedCopy {
     new SwarmObservations(before, run.state())
         .harms(watch.impacts()).stream()
             .filter(Threshold.CHECK::counts)
-            .forEach(
-                harm ->
-                    effects.add(
-                        new SideEffect.Damage(harm.subject().name(), harm.reason().cause())));
+            .forEach(harm ->
+                effects.add(new SideEffect.Damage(harm.subject().name(), harm.reason().cause())));
     for (Impact impact :
         watch.impacts().stream().filter(one -> !one.stopped().isEmpty()).toList()) {
       effects.add(new SideEffect.Restart(impact.name(), impact.hasGap() ? impact.lowPoint() : ""));

@@ -128,14 +128,12 @@ record SwarmEveryday(LossModel model, AuditedSwarm swarm, boolean unlimited)
         && state
             .store()
             .named(ObjectKind.SERVICE, harm.subject().name())
-            .filter(
-                service ->
-                    (harm.extent().ready() > 0
-                            && !swarm.headroom().hasFreeSlots(service, List.of()))
-                        || harm.is(Harm.Kind.REPLACEMENT)
-                        || TaskHealthRules.runsOnce(swarm, service)
-                        || (state.managers().size() == 1
-                            && swarm.eligible(service).equals(state.managers())))
+            .filter(service ->
+                (harm.extent().ready() > 0 && !swarm.headroom().hasFreeSlots(service, List.of()))
+                    || harm.is(Harm.Kind.REPLACEMENT)
+                    || TaskHealthRules.runsOnce(swarm, service)
+                    || (state.managers().size() == 1
+                        && swarm.eligible(service).equals(state.managers())))
             .isPresent();
   }
 

@@ -114,9 +114,8 @@ final class TaskHealthRules {
         .map(Task::getStatus)
         .filter(status -> status.getStateValue() > TaskState.RUNNING_VALUE)
         .max(Comparator.comparingLong(TaskStatus::getTimestamp))
-        .filter(
-            status ->
-                status.getState() == TaskState.FAILED || status.getState() == TaskState.REJECTED)
+        .filter(status ->
+            status.getState() == TaskState.FAILED || status.getState() == TaskState.REJECTED)
         .isPresent();
   }
 
@@ -204,36 +203,32 @@ final class TaskHealthRules {
         Optional.ofNullable(
                 CHECKS_BY_IMAGE.get(
                     ImageName.of(ServiceTraits.container(service).getImage()).repository()))
-            .or(
-                () ->
-                    service.getSpec().getEndpoint().getPortsList().stream()
-                        .filter(
-                            port ->
-                                port.getProtocol() == PortConfig.Protocol.TCP
-                                    && HTTP_PORTS.contains(port.getTargetPort()))
-                        .findFirst()
-                        .map(
-                            port ->
-                                "wget -qO /dev/null %1$s || curl -fso /dev/null %1$s"
-                                    .formatted("http://127.0.0.1:" + port.getTargetPort() + "/")));
+            .or(() ->
+                service.getSpec().getEndpoint().getPortsList().stream()
+                    .filter(port ->
+                        port.getProtocol() == PortConfig.Protocol.TCP
+                            && HTTP_PORTS.contains(port.getTargetPort()))
+                    .findFirst()
+                    .map(port ->
+                        "wget -qO /dev/null %1$s || curl -fso /dev/null %1$s"
+                            .formatted("http://127.0.0.1:" + port.getTargetPort() + "/")));
     return Stream.concat(guess.stream(), Stream.of(OWN_CHECK))
-        .map(
-            check ->
-                DockerRemedies.update(
-                        service,
-                        "--health-cmd",
-                        check,
-                        "--health-interval",
-                        "10s",
-                        "--health-start-period",
-                        "1m")
-                    .provided(
-                        check.equals(OWN_CHECK)
-                            ? "Put in a command of the image that fails when the service does not"
-                                + " answer."
-                            : "Try the command with docker exec first, since your image does not"
-                                + " run here.")
-                    .inSource(ofStack(service, "add the same as healthcheck")))
+        .map(check ->
+            DockerRemedies.update(
+                    service,
+                    "--health-cmd",
+                    check,
+                    "--health-interval",
+                    "10s",
+                    "--health-start-period",
+                    "1m")
+                .provided(
+                    check.equals(OWN_CHECK)
+                        ? "Put in a command of the image that fails when the service does not"
+                            + " answer."
+                        : "Try the command with docker exec first, since your image does not"
+                            + " run here.")
+                .inSource(ofStack(service, "add the same as healthcheck")))
         .toList();
   }
 }

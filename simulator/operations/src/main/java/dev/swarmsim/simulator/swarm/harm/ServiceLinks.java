@@ -98,10 +98,8 @@ final class ServiceLinks {
     var calls = new ArrayList<Call>();
     client
         .settings()
-        .forEach(
-            (setting, text) ->
-                HostReference.in(text)
-                    .forEach(target -> calls.add(new Call(client, setting, target))));
+        .forEach((setting, text) ->
+            HostReference.in(text).forEach(target -> calls.add(new Call(client, setting, target))));
     return calls;
   }
 

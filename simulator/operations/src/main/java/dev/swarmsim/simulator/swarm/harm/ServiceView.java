@@ -105,12 +105,11 @@ record ServiceView(SwarmState state, Service service, Task task) {
         .getSpec()
         .getAnnotations()
         .getLabelsMap()
-        .forEach(
-            (name, value) -> {
-              if (key.matcher(name).matches()) {
-                labels.put(name, state.unknowns().readable(value));
-              }
-            });
+        .forEach((name, value) -> {
+          if (key.matcher(name).matches()) {
+            labels.put(name, state.unknowns().readable(value));
+          }
+        });
     return labels;
   }
 
@@ -134,11 +133,10 @@ record ServiceView(SwarmState state, Service service, Task task) {
       state
           .store()
           .get(ObjectKind.CONFIG, reference.getConfigId())
-          .ifPresent(
-              config ->
-                  texts.put(
-                      "config " + reference.getFile().getName(),
-                      config.getSpec().getData().toStringUtf8()));
+          .ifPresent(config ->
+              texts.put(
+                  "config " + reference.getFile().getName(),
+                  config.getSpec().getData().toStringUtf8()));
     }
     texts.replaceAll((name, text) -> state.unknowns().readable(text));
     return texts;

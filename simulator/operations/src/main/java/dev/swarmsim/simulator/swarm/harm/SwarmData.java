@@ -49,11 +49,10 @@ public record SwarmData(SwarmState state) {
       List<ReplicaMounts> replicas, List<ReplicaMounts> others) {
     Set<String> slots = others.stream().map(ReplicaMounts::slot).collect(Collectors.toSet());
     return replicas.stream()
-        .map(
-            one ->
-                slots.contains(one.slot())
-                    ? one
-                    : new ReplicaMounts(one.workload(), "", one.node(), one.containers()))
+        .map(one ->
+            slots.contains(one.slot())
+                ? one
+                : new ReplicaMounts(one.workload(), "", one.node(), one.containers()))
         .toList();
   }
 
@@ -181,10 +180,9 @@ public record SwarmData(SwarmState state) {
     MountedPaths table = table(container, container.getMountsList());
     var roles = new DataRoles(state.assumptions());
     return table.entries().stream()
-        .filter(
-            mount ->
-                mount.storage().type() == MountBacking.Type.LOCAL
-                    && roles.mayMatter(SwarmState.subject(service), table, mount))
+        .filter(mount ->
+            mount.storage().type() == MountBacking.Type.LOCAL
+                && roles.mayMatter(SwarmState.subject(service), table, mount))
         .map(MountedPaths.Entry::name)
         .toList();
   }
@@ -207,10 +205,9 @@ public record SwarmData(SwarmState state) {
         "",
         program(container),
         mounts.stream()
-            .map(
-                mount ->
-                    new MountedPaths.Entry(
-                        mount.getTarget(), mount.getSource(), storage(mount), !mount.getReadOnly()))
+            .map(mount ->
+                new MountedPaths.Entry(
+                    mount.getTarget(), mount.getSource(), storage(mount), !mount.getReadOnly()))
             .toList());
   }
 

@@ -113,10 +113,9 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
         new Observation.Replicas(
             SwarmState.subject(service),
             global,
-            old.map(
-                    one ->
-                        new Observation.Level(
-                            steady ? impact.before() : 0, before.desired(one), isComplete(one)))
+            old.map(one ->
+                    new Observation.Level(
+                        steady ? impact.before() : 0, before.desired(one), isComplete(one)))
                 .orElse(Observation.Level.ABSENT),
             new Observation.Level(
                 impact.after(),

@@ -95,10 +95,9 @@ final class SwarmRoutes {
 
   private static boolean isInMesh(ServiceLink published) {
     return published.server().service().getEndpoint().getPortsList().stream()
-        .anyMatch(
-            port ->
-                ServiceLinks.origin(port).equals(published.origin())
-                    && port.getPublishMode() != PortConfig.PublishMode.HOST);
+        .anyMatch(port ->
+            ServiceLinks.origin(port).equals(published.origin())
+                && port.getPublishMode() != PortConfig.PublishMode.HOST);
   }
 
   private void compareProxied(ServiceView server) {

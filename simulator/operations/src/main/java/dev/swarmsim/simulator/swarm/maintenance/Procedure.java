@@ -147,14 +147,13 @@ final class Procedure {
   private Harm.Reason whyShort(Service service) {
     List<String> unavailable =
         before.nodes().stream()
-            .filter(
-                node ->
-                    !state.isUp(node)
-                        || state
-                            .store()
-                            .get(ObjectKind.NODE, node.getId())
-                            .filter(now -> now.getSpec().equals(node.getSpec()))
-                            .isEmpty())
+            .filter(node ->
+                !state.isUp(node)
+                    || state
+                        .store()
+                        .get(ObjectKind.NODE, node.getId())
+                        .filter(now -> now.getSpec().equals(node.getSpec()))
+                        .isEmpty())
             .map(before::name)
             .toList();
     return Shortfalls.confinement(before, service, unavailable)

@@ -97,11 +97,10 @@ public final class Rebalancing {
 
   private List<Service> candidates(SwarmState state) {
     return state.services().stream()
-        .filter(
-            service ->
-                service.getSpec().hasReplicated()
-                    && state.isSteady(service)
-                    && !leftAlone.containsKey(ObjectKind.SERVICE.name(service)))
+        .filter(service ->
+            service.getSpec().hasReplicated()
+                && state.isSteady(service)
+                && !leftAlone.containsKey(ObjectKind.SERVICE.name(service)))
         .map(service -> Map.entry(service, SpreadModel.predict(state, service)))
         .sorted(Map.Entry.comparingByValue(SpreadModel.Gain.ORDER.reversed()))
         .map(Map.Entry::getKey)
@@ -142,12 +141,11 @@ public final class Rebalancing {
     }
     Optional<Impact> completed =
         procedure.impacts().stream()
-            .filter(
-                impact ->
-                    impact.name().equals(name)
-                        && impact.after() >= impact.before()
-                        && impact.service().getUpdateStatus().getState()
-                            == UpdateStatus.State.COMPLETED)
+            .filter(impact ->
+                impact.name().equals(name)
+                    && impact.after() >= impact.before()
+                    && impact.service().getUpdateStatus().getState()
+                        == UpdateStatus.State.COMPLETED)
             .findFirst();
     if (completed.isEmpty()) {
       return Optional.of(
@@ -184,9 +182,8 @@ public final class Rebalancing {
                   .flatMap(update -> update.assessment().commands().stream())
                   .toList()));
     }
-    leftAlone.forEach(
-        (name, reason) ->
-            blocks.add(new Block.Paragraph(Tone.PLAIN, name + " is left alone: " + reason)));
+    leftAlone.forEach((name, reason) ->
+        blocks.add(new Block.Paragraph(Tone.PLAIN, name + " is left alone: " + reason)));
     blocks.add(Pictures.chart(watch.impacts()));
     blocks.add(SwarmState.picture(before, after));
     Map<String, Object> data =
@@ -194,12 +191,11 @@ public final class Rebalancing {
             .put(
                 "updates",
                 updates.values().stream()
-                    .map(
-                        update ->
-                            new Attempts(Runs.of(List.of(update.attempt())))
-                                .json("service", update.impact().name(), update.attempt())
-                                .put("gained", update.gained())
-                                .build())
+                    .map(update ->
+                        new Attempts(Runs.of(List.of(update.attempt())))
+                            .json("service", update.impact().name(), update.attempt())
+                            .put("gained", update.gained())
+                            .build())
                     .toList())
             .put("leftAlone", leftAlone)
             .put("tasksBefore", tasksPerNode(before))
@@ -245,9 +241,8 @@ public final class Rebalancing {
   private static Map<String, Integer> tasksPerNode(SwarmState state) {
     var tasks = new LinkedHashMap<String, Integer>();
     state.nodes().stream()
-        .filter(
-            node ->
-                state.isUp(node) && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN)
+        .filter(node ->
+            state.isUp(node) && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN)
         .forEach(node -> tasks.put(state.name(node), state.usage(node).activeTasks()));
     return tasks;
   }

@@ -124,11 +124,10 @@ public final class SwarmUpkeep implements Upkeep<Rehearsal, Node> {
     if (!bridged.isEmpty()) {
       procedure.availability(node, "pause", "");
       scale(procedure, bridged, 1, "all tasks are on this node: start one elsewhere");
-      bridged.forEach(
-          service ->
-              procedure.find(
-                  Tone.WARNING,
-                  "needs an extra task for a short time: " + ObjectKind.SERVICE.name(service)));
+      bridged.forEach(service ->
+          procedure.find(
+              Tone.WARNING,
+              "needs an extra task for a short time: " + ObjectKind.SERVICE.name(service)));
     }
     List<Service> pinned =
         state.services().stream().filter(service -> needsPin(state, service, node)).toList();
@@ -177,11 +176,10 @@ public final class SwarmUpkeep implements Upkeep<Rehearsal, Node> {
     // Two tasks that write to the same data could corrupt it.
     boolean stateless =
         service.getSpec().getTask().getContainer().getMountsList().stream()
-            .allMatch(
-                mount ->
-                    mount.getReadOnly()
-                        || mount.getType() == Mount.Type.TMPFS
-                        || mount.getSource().endsWith("/docker.sock"));
+            .allMatch(mount ->
+                mount.getReadOnly()
+                    || mount.getType() == Mount.Type.TMPFS
+                    || mount.getSource().endsWith("/docker.sock"));
     if (!stateless
         || !runsOnlyOn(state, service, node)
         || new SwarmData(state).ofMove(service, node).stream().anyMatch(Harm::concernsFiles)) {
@@ -202,11 +200,10 @@ public final class SwarmUpkeep implements Upkeep<Rehearsal, Node> {
       Procedure procedure, List<Service> services, int extra, String comment) {
     Stream<String> sizes =
         services.stream()
-            .map(
-                service ->
-                    ObjectKind.SERVICE.name(service)
-                        + "="
-                        + (service.getSpec().getReplicated().getReplicas() + extra));
+            .map(service ->
+                ObjectKind.SERVICE.name(service)
+                    + "="
+                    + (service.getSpec().getReplicated().getReplicas() + extra));
     procedure.docker(
         comment, Stream.concat(Stream.of("service", "scale"), sizes).toArray(String[]::new));
   }

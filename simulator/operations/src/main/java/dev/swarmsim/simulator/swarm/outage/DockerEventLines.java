@@ -136,12 +136,11 @@ final class DockerEventLines implements JsonSearch.Finds {
           new RealEvent(nanos, kind, String.valueOf(attributes.get(TASK_ID)), pairs, 1, nanos));
     } else if (kind.matches("(node|service) (create|update|remove)")) {
       var pairs = new TreeSet<String>();
-      attributes.forEach(
-          (key, value) -> {
-            if (key.equals("name") || CHANGE.matcher(key.toString()).matches()) {
-              pairs.add(key + "=" + value);
-            }
-          });
+      attributes.forEach((key, value) -> {
+        if (key.equals("name") || CHANGE.matcher(key.toString()).matches()) {
+          pairs.add(key + "=" + value);
+        }
+      });
       record.add(new RealEvent(nanos, kind, id, List.copyOf(pairs), 1, nanos));
     } else {
       record.add(new RealEvent(nanos, kind, "", List.of(), 1, nanos));

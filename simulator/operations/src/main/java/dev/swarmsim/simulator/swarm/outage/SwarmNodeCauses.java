@@ -164,14 +164,13 @@ final class SwarmNodeCauses {
     var registered = new ArrayList<String>();
     var failed = new ArrayList<String>();
     Map<String, RealEvent> next = nextStates(index);
-    next.forEach(
-        (node, event) -> {
-          if (attribute(event, "state.new").equals("down")) {
-            failed.add(node);
-          } else if (managers.contains(node) && !observer.equals(Optional.of(node))) {
-            (off.contains(node) ? returned : registered).add(node);
-          }
-        });
+    next.forEach((node, event) -> {
+      if (attribute(event, "state.new").equals("down")) {
+        failed.add(node);
+      } else if (managers.contains(node) && !observer.equals(Optional.of(node))) {
+        (off.contains(node) ? returned : registered).add(node);
+      }
+    });
     failed.removeAll(off);
     if (!returned.isEmpty()
         && failed.isEmpty()

@@ -71,12 +71,11 @@ final class SwarmServiceCauses {
         addUpdate(event, service);
       }
     }
-    updating.forEach(
-        name ->
-            outage.doubt(
-                "no event shows the end of the update of "
-                    + name
-                    + "; its tasks may have found no node"));
+    updating.forEach(name ->
+        outage.doubt(
+            "no event shows the end of the update of "
+                + name
+                + "; its tasks may have found no node"));
   }
 
   /** A container that dockerd stops gets another signal than SIGKILL before its die. */

@@ -84,26 +84,24 @@ final class Assumptions {
             .toList();
     List<String> tags =
         services.stream()
-            .filter(
-                service ->
-                    !service
-                        .getSpec()
-                        .getAnnotations()
-                        .getLabelsOrDefault(Namespace.IMAGE_LABEL, "")
-                        .contains("@"))
+            .filter(service ->
+                !service
+                    .getSpec()
+                    .getAnnotations()
+                    .getLabelsOrDefault(Namespace.IMAGE_LABEL, "")
+                    .contains("@"))
             .map(service -> container(service).getImage().replaceFirst("@.*", ""))
             .distinct()
             .toList();
     // A deployment writes each secret of its file, changed or not.
     List<String> secrets =
         plan.before().store().all(ObjectKind.SECRET).stream()
-            .filter(
-                secret ->
-                    plan.after()
-                        .store()
-                        .get(ObjectKind.SECRET, secret.getId())
-                        .filter(now -> !now.getMeta().equals(secret.getMeta()))
-                        .isPresent())
+            .filter(secret ->
+                plan.after()
+                    .store()
+                    .get(ObjectKind.SECRET, secret.getId())
+                    .filter(now -> !now.getMeta().equals(secret.getMeta()))
+                    .isPresent())
             .map(ObjectKind.SECRET::name)
             .sorted()
             .toList();
@@ -130,19 +128,17 @@ final class Assumptions {
     ImageName name = ImageName.of(image);
     boolean tried =
         before.store().all(ObjectKind.TASK).stream()
-            .filter(
-                task ->
-                    !task.getStatus().getContainerId().isEmpty()
-                        || task.getStatus().getState() == TaskState.RUNNING
-                        || task.getStatus().getErr().contains("No such image"))
+            .filter(task ->
+                !task.getStatus().getContainerId().isEmpty()
+                    || task.getStatus().getState() == TaskState.RUNNING
+                    || task.getStatus().getErr().contains("No such image"))
             .map(task -> task.getSpec().getContainer().getImage())
             .distinct()
             .map(ImageName::of)
-            .anyMatch(
-                known ->
-                    name.digest().isPresent()
-                        ? name.digest().equals(known.digest())
-                        : name.tagged().equals(known.tagged()));
+            .anyMatch(known ->
+                name.digest().isPresent()
+                    ? name.digest().equals(known.digest())
+                    : name.tagged().equals(known.tagged()));
     return tried ? Optional.empty() : Optional.of(image);
   }
 
@@ -158,9 +154,8 @@ final class Assumptions {
   private Stream<String> image() {
     return untriedImage(plan.before(), service).stream()
         .filter(image -> startsTasks())
-        .map(
-            image ->
-                image.replaceFirst("@.*", "") + " can be pulled and starts; no task has run it");
+        .map(image ->
+            image.replaceFirst("@.*", "") + " can be pulled and starts; no task has run it");
   }
 
   private Stream<String> bindSources() {
@@ -188,10 +183,9 @@ final class Assumptions {
         .after()
         .healthAssumption(service)
         .map(needed -> "its health check passes; it needs " + needed + ", which is not simulated")
-        .or(
-            () ->
-                Optional.of("its health check passes, as it did before the import")
-                    .filter(text -> observed))
+        .or(() ->
+            Optional.of("its health check passes, as it did before the import")
+                .filter(text -> observed))
         .filter(text -> startsTasks())
         .stream();
   }
@@ -214,21 +208,19 @@ final class Assumptions {
             .flatMap(was -> file.flatMap(known -> known.observedFailure(was)));
     return now
         .map(error -> "its tasks keep failing as they did before the import")
-        .or(
-            () ->
-                earlier
-                    .filter(error -> startsTasks())
-                    .map(error -> "the change ends the failures of its tasks (" + error + ")"))
+        .or(() ->
+            earlier
+                .filter(error -> startsTasks())
+                .map(error -> "the change ends the failures of its tasks (" + error + ")"))
         .stream();
   }
 
   private Stream<String> hiddenValues() {
     return unknowns.has(ImportGap.HASH_KEY)
             && change.settings().stream()
-                .anyMatch(
-                    setting ->
-                        setting.after().isPresent()
-                            && setting.before().equals(Optional.of(Advice.HIDDEN)))
+                .anyMatch(setting ->
+                    setting.after().isPresent()
+                        && setting.before().equals(Optional.of(Advice.HIDDEN)))
         ? Stream.of("the hidden values differ; without the hash key they cannot be compared")
         : Stream.empty();
   }
@@ -244,10 +236,9 @@ final class Assumptions {
     String guessed =
         unknowns.has(ImportGap.HOST_NETWORK) ? "host|network-\\w{25}" : "network-\\w{25}";
     return change.settings().stream()
-            .anyMatch(
-                setting ->
-                    setting.after().isEmpty()
-                        && setting.name().matches("networks\\[(" + guessed + ")]"))
+            .anyMatch(setting ->
+                setting.after().isEmpty()
+                    && setting.name().matches("networks\\[(" + guessed + ")]"))
         ? Stream.of("the networks differ; the import did not show the names of the old ones")
         : Stream.empty();
   }

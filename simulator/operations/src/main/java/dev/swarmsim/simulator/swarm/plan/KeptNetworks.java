@@ -68,11 +68,10 @@ final class KeptNetworks {
   private static boolean matches(Map<String, String> stored, Map<String, String> requested) {
     return Stream.concat(stored.keySet().stream(), requested.keySet().stream())
         .filter(key -> !key.equals(VXLAN_IDS))
-        .allMatch(
-            key ->
-                stored.containsKey(key)
-                    && requested.containsKey(key)
-                    && (HiddenValues.isHidden(stored.get(key))
-                        || stored.get(key).equals(requested.get(key))));
+        .allMatch(key ->
+            stored.containsKey(key)
+                && requested.containsKey(key)
+                && (HiddenValues.isHidden(stored.get(key))
+                    || stored.get(key).equals(requested.get(key))));
   }
 }

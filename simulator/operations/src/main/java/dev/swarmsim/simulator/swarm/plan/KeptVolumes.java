@@ -57,9 +57,8 @@ final class KeptVolumes {
     List<String> nodes =
         before.store().all(ObjectKind.TASK).stream()
             .filter(task -> !task.getStatus().getContainerId().isEmpty())
-            .filter(
-                task ->
-                    volumes(task.getSpec()).stream().map(Mount::getSource).anyMatch(volume::equals))
+            .filter(task ->
+                volumes(task.getSpec()).stream().map(Mount::getSource).anyMatch(volume::equals))
             .map(task -> before.name(task.getNodeId()))
             .distinct()
             .sorted(NaturalOrder.INSTANCE)

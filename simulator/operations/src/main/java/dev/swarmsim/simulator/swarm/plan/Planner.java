@@ -267,14 +267,13 @@ public final class Planner {
     }
     boolean shutDown =
         impact.stopped().stream()
-            .anyMatch(
-                task ->
-                    after
-                        .store()
-                        .get(ObjectKind.TASK, task.getId())
-                        .map(last -> last.getStatus().getState())
-                        .filter(state -> state == TaskState.FAILED || state == TaskState.COMPLETE)
-                        .isEmpty());
+            .anyMatch(task ->
+                after
+                    .store()
+                    .get(ObjectKind.TASK, task.getId())
+                    .map(last -> last.getStatus().getState())
+                    .filter(state -> state == TaskState.FAILED || state == TaskState.COMPLETE)
+                    .isEmpty());
     return shutDown || (before.isSteady(service) && impact.after() > impact.before());
   }
 }

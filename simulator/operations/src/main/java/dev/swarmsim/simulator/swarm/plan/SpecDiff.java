@@ -166,14 +166,13 @@ public final class SpecDiff {
     } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
       Map<String, Message> counterparts = byIdentity(otherItems);
       byIdentity(items)
-          .forEach(
-              (identity, item) ->
-                  addItem(
-                      name + "[" + identity + "]",
-                      item,
-                      Optional.ofNullable(counterparts.get(identity)),
-                      open,
-                      leaves));
+          .forEach((identity, item) ->
+              addItem(
+                  name + "[" + identity + "]",
+                  item,
+                  Optional.ofNullable(counterparts.get(identity)),
+                  open,
+                  leaves));
     } else if (!items.isEmpty()) {
       List<String> words = items.stream().map(Object::toString).toList();
       leaves.put(

@@ -76,9 +76,8 @@ public final class SwarmDrift {
     /** Returns the machine of each running task of a service, by task id. */
     Map<String, String> running(Service service) {
       return store.tasksOfService(service.getId()).stream()
-          .filter(
-              task ->
-                  SwarmState.isDesired(task) && task.getStatus().getState() == TaskState.RUNNING)
+          .filter(task ->
+              SwarmState.isDesired(task) && task.getStatus().getState() == TaskState.RUNNING)
           .collect(Collectors.toMap(Task::getId, task -> file.machine(task.getNodeId())));
     }
   }
@@ -204,10 +203,9 @@ public final class SwarmDrift {
     SortedMap<String, String> is = facts(after);
     return Stream.concat(was.keySet().stream(), is.keySet().stream())
         .distinct()
-        .map(
-            name ->
-                new ObjectChange.Setting(
-                    name, Optional.ofNullable(was.get(name)), Optional.ofNullable(is.get(name))))
+        .map(name ->
+            new ObjectChange.Setting(
+                name, Optional.ofNullable(was.get(name)), Optional.ofNullable(is.get(name))))
         .filter(setting -> !setting.before().equals(setting.after()))
         .toList();
   }

@@ -177,10 +177,9 @@ record SwarmPlanWording(
     var remarks = new ArrayList<String>();
     if (Forecast.shown(change)
         .rollout()
-        .filter(
-            rollout ->
-                rollout.reason().is(HarmCause.PROGRAM)
-                    && hasScript(Impact.of(rollout.impact()).service()))
+        .filter(rollout ->
+            rollout.reason().is(HarmCause.PROGRAM)
+                && hasScript(Impact.of(rollout.impact()).service()))
         .isPresent()) {
       remarks.add(
           "commands and health checks run in a simulated shell without the image's files; if that"
@@ -200,13 +199,12 @@ record SwarmPlanWording(
     var blocks = new ArrayList<>(unset.blocks(forecast));
     addList(blocks, Tone.PLAIN, "Unchanged, no task restarts: ", unchanged);
     assumptions.forEach(text -> blocks.add(new Block.Paragraph(Tone.PLAIN, "assumed: " + text)));
-    keptNetworks.forEach(
-        (name, settings) ->
-            blocks.add(
-                new Block.Paragraph(
-                    Tone.WARNING,
-                    "Network %s exists, so the file's %s would have no effect; give it a new name, or remove the stack first."
-                        .formatted(name, String.join(", ", settings)))));
+    keptNetworks.forEach((name, settings) ->
+        blocks.add(
+            new Block.Paragraph(
+                Tone.WARNING,
+                "Network %s exists, so the file's %s would have no effect; give it a new name, or remove the stack first."
+                    .formatted(name, String.join(", ", settings)))));
     addList(blocks, Tone.WARNING, "Not in the file, but kept without --prune: ", orphans);
     addList(
         blocks,
@@ -234,12 +232,11 @@ record SwarmPlanWording(
   private static boolean hasScript(Service service) {
     return Stream.of(service.getSpec(), service.getPreviousSpec())
         .map(spec -> spec.getTask().getContainer())
-        .flatMap(
-            container ->
-                Stream.of(
-                    container.getCommandList(),
-                    container.getArgsList(),
-                    container.getHealthCheck().getTestList()))
+        .flatMap(container ->
+            Stream.of(
+                container.getCommandList(),
+                container.getArgsList(),
+                container.getHealthCheck().getTestList()))
         .anyMatch(words -> !words.isEmpty() && words.stream().noneMatch(HiddenValues::isHidden));
   }
 

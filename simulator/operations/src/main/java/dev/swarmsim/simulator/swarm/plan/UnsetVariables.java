@@ -75,18 +75,16 @@ final class UnsetVariables {
     this.diff = diff;
     var uses = new TreeMap<String, List<UnsetVariable>>();
     Optional<List<ServiceSpec>> specs =
-        services(
-            use -> {
-              uses.computeIfAbsent(use.name(), first -> new ArrayList<>()).add(use);
-              return Optional.empty();
-            });
-    uses.forEach(
-        (name, all) -> {
-          boolean hidden = !withValues && all.stream().allMatch(UnsetVariable::mayBePrivate);
-          SortedMap<String, Predicate<String>> settings =
-              specs.flatMap(known -> probe(name, known)).orElseGet(() -> allSettings(all));
-          variables.add(new Variable(hidden ? Advice.HIDDEN : name, settings));
+        services(use -> {
+          uses.computeIfAbsent(use.name(), first -> new ArrayList<>()).add(use);
+          return Optional.empty();
         });
+    uses.forEach((name, all) -> {
+      boolean hidden = !withValues && all.stream().allMatch(UnsetVariable::mayBePrivate);
+      SortedMap<String, Predicate<String>> settings =
+          specs.flatMap(known -> probe(name, known)).orElseGet(() -> allSettings(all));
+      variables.add(new Variable(hidden ? Advice.HIDDEN : name, settings));
+    });
   }
 
   private Optional<List<ServiceSpec>> services(UnsetVariable.Handler unset) {

@@ -159,17 +159,16 @@ final class RecoveryAttempt {
         watch.impacts().stream().filter(impact -> before.isSteady(impact.service())).toList();
     impacts.stream()
         .filter(impact -> !impact.stopped().isEmpty())
-        .forEach(
-            impact ->
-                lose(
-                    (impact.hasGap() ? "gap " : "stop ") + impact.name(),
-                    impact.hasGap() ? impact.gapNanos() : impact.stopped().size(),
-                    impact.hasGap() ? Tone.BAD : Tone.WARNING,
-                    "%s: %s stopped, %s"
-                        .formatted(
-                            impact.name(),
-                            Prose.count(impact.stopped().size(), "running task"),
-                            lowPoint(impact))));
+        .forEach(impact ->
+            lose(
+                (impact.hasGap() ? "gap " : "stop ") + impact.name(),
+                impact.hasGap() ? impact.gapNanos() : impact.stopped().size(),
+                impact.hasGap() ? Tone.BAD : Tone.WARNING,
+                "%s: %s stopped, %s"
+                    .formatted(
+                        impact.name(),
+                        Prose.count(impact.stopped().size(), "running task"),
+                        lowPoint(impact))));
     after.services().stream().filter(after::isSteady).forEach(service -> judge(service, after));
     return new RecoveryResult(
         after.hasQuorum() && !rejected,

@@ -159,11 +159,10 @@ final class RecoveryRoutes {
             .setSpec(node.getSpec().toBuilder().setDesiredRole(NodeSpec.Role.MANAGER))
             .build();
     return state.store().tasksOfNode(node.getId()).stream()
-        .filter(
-            task ->
-                SwarmState.isDesired(task)
-                    && !Constraint.allMatch(
-                        Constraint.parseOrNone(task.getSpec().getPlacement()), promoted))
+        .filter(task ->
+            SwarmState.isDesired(task)
+                && !Constraint.allMatch(
+                    Constraint.parseOrNone(task.getSpec().getPlacement()), promoted))
         .count();
   }
 }

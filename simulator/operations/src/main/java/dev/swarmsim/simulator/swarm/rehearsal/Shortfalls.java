@@ -45,10 +45,9 @@ public final class Shortfalls {
   /** Returns the tasks that wait for a node, an address or a port. */
   public static List<Task> pending(SwarmState state, Service service) {
     return state.store().tasksOfService(service.getId()).stream()
-        .filter(
-            task ->
-                SwarmState.isDesired(task)
-                    && task.getStatus().getStateValue() <= TaskState.PENDING_VALUE)
+        .filter(task ->
+            SwarmState.isDesired(task)
+                && task.getStatus().getStateValue() <= TaskState.PENDING_VALUE)
         // In a restart loop, a task may be waiting for its first scheduling pass.
         .filter(task -> !state.isRestarting(service) || !task.getStatus().getErr().isEmpty())
         .toList();

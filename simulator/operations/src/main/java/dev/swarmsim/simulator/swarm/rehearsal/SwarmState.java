@@ -101,12 +101,11 @@ public final class SwarmState implements NodeInventory<Node> {
         probed.add(service.getId());
       }
       running(service).stream()
-          .filter(
-              task ->
-                  task.getSpec()
-                      .getContainer()
-                      .getHealthCheck()
-                      .equals(service.getSpec().getTask().getContainer().getHealthCheck()))
+          .filter(task ->
+              task.getSpec()
+                  .getContainer()
+                  .getHealthCheck()
+                  .equals(service.getSpec().getTask().getContainer().getHealthCheck()))
           .flatMap(
               task -> probe.lifecycle(task).flatMap(ContainerLifecycle::healthAssumption).stream())
           .findFirst()

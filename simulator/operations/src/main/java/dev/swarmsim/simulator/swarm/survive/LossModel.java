@@ -95,9 +95,8 @@ public final class LossModel {
     LossOutcome outcome = compute(detections(nodes));
     var changed = new TreeMap<String, NodeUsage>();
     lost.forEach(id -> changed.put(id, new NodeUsage(down(state.node(id)))));
-    assigned.forEach(
-        task ->
-            changed.computeIfAbsent(task.getNodeId(), id -> state.usage(state.node(id))).add(task));
+    assigned.forEach(task ->
+        changed.computeIfAbsent(task.getNodeId(), id -> state.usage(state.node(id))).add(task));
     undo();
     return new Remainder(outcome, List.copyOf(changed.values()));
   }
@@ -126,9 +125,8 @@ public final class LossModel {
   /** Spreads the timeouts evenly over one heartbeat period. */
   private static Map<String, Long> detections(List<Node> order) {
     var nanos = new TreeMap<String, Long>();
-    order.forEach(
-        node ->
-            nanos.put(node.getId(), Defaults.HEARTBEAT_PERIOD_NANOS * nanos.size() / order.size()));
+    order.forEach(node ->
+        nanos.put(node.getId(), Defaults.HEARTBEAT_PERIOD_NANOS * nanos.size() / order.size()));
     return nanos;
   }
 
@@ -195,9 +193,8 @@ public final class LossModel {
 
   private void reschedule(Map<String, Long> detectedNanos) {
     var due = new TreeMap<Long, List<Task>>();
-    detectedNanos.forEach(
-        (id, nanos) ->
-            due.computeIfAbsent(nanos, key -> new ArrayList<>()).addAll(tasksOn(List.of(id))));
+    detectedNanos.forEach((id, nanos) ->
+        due.computeIfAbsent(nanos, key -> new ArrayList<>()).addAll(tasksOn(List.of(id))));
     while (!due.isEmpty()) {
       long nowNanos = due.firstKey();
       lost.stream()
@@ -277,26 +274,25 @@ public final class LossModel {
     }
     Scheduler scheduler = scheduler();
     var misplaced = new ArrayList<Task>();
-    groups.forEach(
-        (serviceId, group) -> {
-          Scheduler.Outcome outcome = place(scheduler, group);
-          for (Placed placed : outcome.placements()) {
-            Task task =
-                placed.task().toBuilder()
-                    .setNodeId(placed.nodeId())
-                    .addAllAssignedGeneric(placed.assignedGeneric())
-                    .build();
-            if (lost.contains(placed.nodeId())) {
-              misplaced.add(task);
-            } else {
-              replaced.add(placed.taskId());
-              assigned.add(task);
-            }
-          }
-          if (!outcome.unplaced().isEmpty()) {
-            unplacedByService.put(serviceId, outcome.unplaced().getFirst());
-          }
-        });
+    groups.forEach((serviceId, group) -> {
+      Scheduler.Outcome outcome = place(scheduler, group);
+      for (Placed placed : outcome.placements()) {
+        Task task =
+            placed.task().toBuilder()
+                .setNodeId(placed.nodeId())
+                .addAllAssignedGeneric(placed.assignedGeneric())
+                .build();
+        if (lost.contains(placed.nodeId())) {
+          misplaced.add(task);
+        } else {
+          replaced.add(placed.taskId());
+          assigned.add(task);
+        }
+      }
+      if (!outcome.unplaced().isEmpty()) {
+        unplacedByService.put(serviceId, outcome.unplaced().getFirst());
+      }
+    });
     return misplaced;
   }
 
@@ -316,10 +312,9 @@ public final class LossModel {
             : task.getStatus().getTimestamp() - policy.getWindow();
     long earlier =
         state.store().tasksOfService(task.getServiceId()).stream()
-            .filter(
-                other ->
-                    other.getSlot() == task.getSlot()
-                        && other.getSpecVersion() == task.getSpecVersion())
+            .filter(other ->
+                other.getSlot() == task.getSlot()
+                    && other.getSpecVersion() == task.getSpecVersion())
             .mapToLong(other -> other.getMeta().getCreatedAt())
             .sorted()
             .skip(1)
@@ -331,11 +326,10 @@ public final class LossModel {
   private List<Task> tasksOn(Collection<String> nodeIds) {
     return nodeIds.stream()
         .flatMap(id -> state.store().tasksOfNode(id).stream())
-        .filter(
-            task ->
-                SwarmState.isDesired(task)
-                    && NodeUsage.isCharged(task)
-                    && state.store().get(ObjectKind.SERVICE, task.getServiceId()).isPresent())
+        .filter(task ->
+            SwarmState.isDesired(task)
+                && NodeUsage.isCharged(task)
+                && state.store().get(ObjectKind.SERVICE, task.getServiceId()).isPresent())
         .toList();
   }
 

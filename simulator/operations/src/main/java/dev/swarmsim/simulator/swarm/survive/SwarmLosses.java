@@ -91,10 +91,8 @@ public final class SwarmLosses implements LossStudy<Node> {
   public List<String> alreadyShort() {
     return state.services().stream()
         .filter(service -> !service.hasJobStatus())
-        .filter(
-            service ->
-                state.isRestarting(service)
-                    || state.running(service).size() < state.desired(service))
+        .filter(service ->
+            state.isRestarting(service) || state.running(service).size() < state.desired(service))
         .map(ObjectKind.SERVICE::name)
         .toList();
   }

@@ -59,12 +59,11 @@ class KubeDataTest {
   private static String brief(List<Harm> harms) {
     return harms.stream()
         .filter(harm -> harm.concernsFiles() || harm.is(Harm.Kind.ROUTE))
-        .map(
-            harm ->
-                Prose.word(harm.kind())
-                    + " "
-                    + harm.subject().name().replace("default/", "")
-                    + (harm.isCertain() ? "" : "?"))
+        .map(harm ->
+            Prose.word(harm.kind())
+                + " "
+                + harm.subject().name().replace("default/", "")
+                + (harm.isCertain() ? "" : "?"))
         .collect(Collectors.joining(", "));
   }
 

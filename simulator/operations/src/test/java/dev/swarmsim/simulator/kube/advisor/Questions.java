@@ -65,14 +65,13 @@ final class Questions {
     return ((List<?>) advice.data().get("harms"))
         .stream()
             .map(one -> (Map<?, ?>) one)
-            .map(
-                harm ->
-                    "%s %s %s%s"
-                        .formatted(
-                            harm.get("kind"),
-                            harm.get("subjectKind"),
-                            harm.get("subject"),
-                            harm.get("dependsOn") == null ? "" : "?"))
+            .map(harm ->
+                "%s %s %s%s"
+                    .formatted(
+                        harm.get("kind"),
+                        harm.get("subjectKind"),
+                        harm.get("subject"),
+                        harm.get("dependsOn") == null ? "" : "?"))
             .toList();
   }
 

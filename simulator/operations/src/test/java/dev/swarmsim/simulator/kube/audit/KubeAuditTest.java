@@ -159,13 +159,12 @@ final class KubeAuditTest {
     }
     KubeState state = run.state();
     var objects = new TreeMap<ApiKind, List<Tree>>();
-    ImportedKinds.ALL.forEach(
-        kind ->
-            objects.put(
-                kind,
-                state.objects().all(kind).stream()
-                    .map(one -> one.without("metadata.resourceVersion"))
-                    .toList()));
+    ImportedKinds.ALL.forEach(kind ->
+        objects.put(
+            kind,
+            state.objects().all(kind).stream()
+                .map(one -> one.without("metadata.resourceVersion"))
+                .toList()));
     Instant now = Instant.EPOCH.plusNanos(ProcessTimers.EPOCH_NANOS + run.nowNanos());
     ClusterFile file =
         ClusterFile.of(

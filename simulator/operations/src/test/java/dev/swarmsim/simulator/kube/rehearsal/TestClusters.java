@@ -128,17 +128,15 @@ public final class TestClusters {
     KubeRehearsal live = open(cluster(manifests));
     ObjectCache stored = live.state().objects();
     var objects = new TreeMap<ApiKind, List<Tree>>();
-    ImportedKinds.ALL.forEach(
-        kind ->
-            objects.put(
-                kind,
-                stored.all(kind).stream()
-                    .map(
-                        one ->
-                            kind.typed(one)
-                                .without("metadata.resourceVersion")
-                                .without("metadata.managedFields"))
-                    .toList()));
+    ImportedKinds.ALL.forEach(kind ->
+        objects.put(
+            kind,
+            stored.all(kind).stream()
+                .map(one ->
+                    kind.typed(one)
+                        .without("metadata.resourceVersion")
+                        .without("metadata.managedFields"))
+                .toList()));
     return new Saved(objects, live.nowNanos());
   }
 

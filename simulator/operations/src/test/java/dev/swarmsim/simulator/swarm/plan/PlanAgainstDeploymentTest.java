@@ -119,13 +119,12 @@ class PlanAgainstDeploymentTest {
           change.name(),
           change
               .rollout()
-              .map(
-                  rollout ->
-                      new Effect(
-                          change.operation(),
-                          rollout.impact().stopped().size(),
-                          rollout.impact().after(),
-                          rollout.pending()))
+              .map(rollout ->
+                  new Effect(
+                      change.operation(),
+                      rollout.impact().stopped().size(),
+                      rollout.impact().after(),
+                      rollout.pending()))
               .orElse(new Effect(change.operation(), 0, 0, 0)));
     }
     return effects;
@@ -159,20 +158,17 @@ class PlanAgainstDeploymentTest {
     }
     after.all(ObjectKind.NETWORK).stream()
         .filter(network -> before.get(ObjectKind.NETWORK, network.getId()).isEmpty())
-        .forEach(
-            network ->
-                effects.put(
-                    ObjectKind.NETWORK.name(network),
-                    new Effect(ObjectChange.Operation.ADD, 0, 0, 0)));
+        .forEach(network ->
+            effects.put(
+                ObjectKind.NETWORK.name(network), new Effect(ObjectChange.Operation.ADD, 0, 0, 0)));
     return effects;
   }
 
   private static List<String> tasks(StoreView store, String serviceId, TaskState state) {
     return store.tasksOfService(serviceId).stream()
-        .filter(
-            task ->
-                task.getStatus().getState() == state
-                    && task.getDesiredStateValue() <= TaskState.RUNNING_VALUE)
+        .filter(task ->
+            task.getStatus().getState() == state
+                && task.getDesiredStateValue() <= TaskState.RUNNING_VALUE)
         .map(Task::getId)
         .toList();
   }

@@ -137,11 +137,10 @@ public final class Passwords {
   private static String replace(String line, BiFunction<List<String>, String, String> change) {
     var before = new ArrayList<String>();
     return WORD.matcher(line)
-        .replaceAll(
-            found -> {
-              String changed = change.apply(before, found.group());
-              before.add(unquoted(found.group()));
-              return Matcher.quoteReplacement(changed);
-            });
+        .replaceAll(found -> {
+          String changed = change.apply(before, found.group());
+          before.add(unquoted(found.group()));
+          return Matcher.quoteReplacement(changed);
+        });
   }
 }

@@ -53,22 +53,20 @@ final class BehaviourReader {
   SortedMap<String, Behaviour> behaviours(Optional<Node> node, String what) {
     var behaviours = new TreeMap<String, Behaviour>();
     node.flatMap(n -> Section.open(n, what, problems))
-        .ifPresent(
-            section -> {
-              for (String name : section.keys()) {
-                section
-                    .get(name)
-                    .flatMap(n -> Section.of(n, "\"" + name + "\"", KEYS, problems))
-                    .ifPresent(
-                        found -> {
-                          behaviours.put(name, behaviour(found));
-                          List<CpuPlatform> built = platforms(found, what);
-                          if (!built.isEmpty()) {
-                            builtFor.put(name, built);
-                          }
-                        });
-              }
-            });
+        .ifPresent(section -> {
+          for (String name : section.keys()) {
+            section
+                .get(name)
+                .flatMap(n -> Section.of(n, "\"" + name + "\"", KEYS, problems))
+                .ifPresent(found -> {
+                  behaviours.put(name, behaviour(found));
+                  List<CpuPlatform> built = platforms(found, what);
+                  if (!built.isEmpty()) {
+                    builtFor.put(name, built);
+                  }
+                });
+          }
+        });
     return behaviours;
   }
 
@@ -121,12 +119,11 @@ final class BehaviourReader {
     return section
         .get(key)
         .flatMap(n -> Section.of(n, key, FAILURE_KEYS, problems))
-        .map(
-            found ->
-                new Behaviour.Failure(
-                    chance(found, "chance", 1),
-                    until(found),
-                    found.get("error").flatMap(n -> scalars.text(n, "error"))))
+        .map(found ->
+            new Behaviour.Failure(
+                chance(found, "chance", 1),
+                until(found),
+                found.get("error").flatMap(n -> scalars.text(n, "error"))))
         .orElse(Behaviour.Failure.NEVER);
   }
 
@@ -147,40 +144,37 @@ final class BehaviourReader {
     return section
         .need("after", "exits", problems)
         .flatMap(n -> scalars.distribution(n, "after"))
-        .map(
-            after ->
-                new Behaviour.Exit(
-                    after,
-                    Scalars.or(section, "code", 0, n -> scalars.integer(n, "code", 0, 255)),
-                    chance(section, "chance", 1),
-                    until(section)));
+        .map(after ->
+            new Behaviour.Exit(
+                after,
+                Scalars.or(section, "code", 0, n -> scalars.integer(n, "code", 0, 255)),
+                chance(section, "chance", 1),
+                until(section)));
   }
 
   private Optional<Behaviour.Memory> memory(Node node) {
     return Section.of(node, "memory", MEMORY_KEYS, problems)
-        .map(
-            section ->
-                new Behaviour.Memory(
-                    Scalars.or(section, "starts", 0L, n -> scalars.bytes(n, "starts")),
-                    (section.has("starts")
-                            ? section.get("grows")
-                            : section.need("grows", "memory", problems))
-                        .flatMap(n -> scalars.bytes(n, "grows"))
-                        .orElse(0L),
-                    duration(section, "every", new Distribution.Fixed(1_000_000_000L))));
+        .map(section ->
+            new Behaviour.Memory(
+                Scalars.or(section, "starts", 0L, n -> scalars.bytes(n, "starts")),
+                (section.has("starts")
+                        ? section.get("grows")
+                        : section.need("grows", "memory", problems))
+                    .flatMap(n -> scalars.bytes(n, "grows"))
+                    .orElse(0L),
+                duration(section, "every", new Distribution.Fixed(1_000_000_000L))));
   }
 
   private Optional<Behaviour.Health> health(Node node) {
     return Section.of(node, "health", HEALTH_KEYS, problems)
-        .map(
-            section ->
-                new Behaviour.Health(
-                    duration(section, "healthy-after", new Distribution.Fixed(0)),
-                    section
-                        .get("unhealthy-after")
-                        .flatMap(n -> scalars.distribution(n, "unhealthy-after")),
-                    chance(section, "fails", 0),
-                    duration(section, "takes", new Distribution.Fixed(0))));
+        .map(section ->
+            new Behaviour.Health(
+                duration(section, "healthy-after", new Distribution.Fixed(0)),
+                section
+                    .get("unhealthy-after")
+                    .flatMap(n -> scalars.distribution(n, "unhealthy-after")),
+                chance(section, "fails", 0),
+                duration(section, "takes", new Distribution.Fixed(0))));
   }
 
   private List<Behaviour.Log> logs(Node node) {

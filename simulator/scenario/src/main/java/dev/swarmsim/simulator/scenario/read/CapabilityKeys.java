@@ -30,14 +30,12 @@ record CapabilityKeys(OrchestratorProfile orchestrator, Problems problems) {
     choices(section, "settings")
         .forEach(settings -> settings.keys().forEach(key -> checkSetting(settings, key)));
     choices(section, "network")
-        .filter(
-            network ->
-                network
-                    .get("model")
-                    .filter(
-                        model ->
-                            !(model instanceof ScalarNode word && word.getValue().equals("stream")))
-                    .isPresent())
+        .filter(network ->
+            network
+                .get("model")
+                .filter(model ->
+                    !(model instanceof ScalarNode word && word.getValue().equals("stream")))
+                .isPresent())
         .forEach(network -> check(network, "model", Capability.DATAGRAMS));
   }
 
@@ -61,12 +59,11 @@ record CapabilityKeys(OrchestratorProfile orchestrator, Problems problems) {
   /** Returns a part, or each of its variants under {@code any}. */
   private static Stream<Section> choices(Section section, String key) {
     return part(section, key).stream()
-        .flatMap(
-            part ->
-                part.get("any").orElse(null) instanceof SequenceNode variants
-                    ? variants.getValue().stream()
-                        .flatMap(node -> Section.open(node, key, new Problems("", "")).stream())
-                    : Stream.of(part));
+        .flatMap(part ->
+            part.get("any").orElse(null) instanceof SequenceNode variants
+                ? variants.getValue().stream()
+                    .flatMap(node -> Section.open(node, key, new Problems("", "")).stream())
+                : Stream.of(part));
   }
 
   /** The readers of the parts report their syntax errors. */

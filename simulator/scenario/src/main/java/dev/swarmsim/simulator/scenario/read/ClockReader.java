@@ -65,12 +65,11 @@ final class ClockReader {
     if (ppm.matches() && Math.abs(Long.parseLong(ppm.group(1))) <= ClockModel.MAX_PPM) {
       return Optional.of(Long.parseLong(ppm.group(1)));
     }
-    text.ifPresent(
-        wrong ->
-            problems.add(
-                node,
-                "drift must be at most %dppm, as in 200ppm or -50ppm, not \"%s\""
-                    .formatted(ClockModel.MAX_PPM, wrong)));
+    text.ifPresent(wrong ->
+        problems.add(
+            node,
+            "drift must be at most %dppm, as in 200ppm or -50ppm, not \"%s\""
+                .formatted(ClockModel.MAX_PPM, wrong)));
     return Optional.empty();
   }
 

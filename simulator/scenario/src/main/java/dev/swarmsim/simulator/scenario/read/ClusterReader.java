@@ -87,20 +87,16 @@ final class ClusterReader {
     Node node = section.get("orchestrator").orElseThrow();
     return scalars
         .text(node, "orchestrator")
-        .flatMap(
-            word ->
-                dialects
-                    .named(word)
-                    .or(
-                        () ->
-                            scalars
-                                .oneOf(
-                                    node,
-                                    "orchestrator",
-                                    dialects.profiles().stream()
-                                        .map(OrchestratorProfile::name)
-                                        .toList())
-                                .flatMap(dialects::named)));
+        .flatMap(word ->
+            dialects
+                .named(word)
+                .or(() ->
+                    scalars
+                        .oneOf(
+                            node,
+                            "orchestrator",
+                            dialects.profiles().stream().map(OrchestratorProfile::name).toList())
+                        .flatMap(dialects::named)));
   }
 
   private Optional<ClusterLayout> imported(Section section, Node from) {
@@ -128,9 +124,8 @@ final class ClusterReader {
     Optional<OrchestratorProfile> orchestrator = orchestrator(section);
     if (section.has("from")) {
       return imported(section, section.get("from").orElseThrow())
-          .flatMap(
-              plan ->
-                  section.has("orchestrator") ? orchestrator.map(plan::runBy) : Optional.of(plan));
+          .flatMap(plan ->
+              section.has("orchestrator") ? orchestrator.map(plan::runBy) : Optional.of(plan));
     }
     String key = managersKey(section, orchestrator);
     // With only spare machines, a step runs docker swarm init.
@@ -225,15 +220,14 @@ final class ClusterReader {
     section
         .get(what)
         .flatMap(n -> Section.open(n, what, problems))
-        .ifPresent(
-            found -> {
-              for (String key : found.keys()) {
-                found
-                    .get(key)
-                    .flatMap(n -> scalars.text(n, "label " + key))
-                    .ifPresent(value -> labels.put(key, value));
-              }
-            });
+        .ifPresent(found -> {
+          for (String key : found.keys()) {
+            found
+                .get(key)
+                .flatMap(n -> scalars.text(n, "label " + key))
+                .ifPresent(value -> labels.put(key, value));
+          }
+        });
     return labels;
   }
 }

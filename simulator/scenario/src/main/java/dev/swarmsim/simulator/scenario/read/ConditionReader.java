@@ -50,16 +50,15 @@ final class ConditionReader {
       return condition(node, "when").map(that -> new Trigger(that, 0, 1));
     }
     return Section.of(node, "when", List.of("that", "after", "times"), problems)
-        .flatMap(
-            section -> {
-              long after = Scalars.or(section, "after", 0L, n -> scalars.duration(n, "after"));
-              int times =
-                  Scalars.or(section, "times", 1, n -> scalars.integer(n, "times", 1, MAX_TIMES));
-              return section
-                  .need("that", "when", problems)
-                  .flatMap(n -> condition(n, "that"))
-                  .map(that -> new Trigger(that, after, times));
-            });
+        .flatMap(section -> {
+          long after = Scalars.or(section, "after", 0L, n -> scalars.duration(n, "after"));
+          int times =
+              Scalars.or(section, "times", 1, n -> scalars.integer(n, "times", 1, MAX_TIMES));
+          return section
+              .need("that", "when", problems)
+              .flatMap(n -> condition(n, "that"))
+              .map(that -> new Trigger(that, after, times));
+        });
   }
 
   /** Reports the exact column if the text appears verbatim on one line, otherwise its start. */

@@ -272,28 +272,26 @@ final class ExpectReader {
 
   private Optional<During> during(Node node, String what) {
     return Section.of(node, what, List.of("that", "from", "to"), problems)
-        .flatMap(
-            section -> {
-              long from = section.get("from").flatMap(n -> moment(n, "from")).orElse(0L);
-              long to = section.get("to").flatMap(n -> moment(n, "to")).orElse(Long.MAX_VALUE);
-              if (to < from) {
-                problems.add(section.get("to").orElseThrow(), "the span ends before it begins");
-              }
-              return that(section).map(that -> new During(from, to, that, section.line()));
-            });
+        .flatMap(section -> {
+          long from = section.get("from").flatMap(n -> moment(n, "from")).orElse(0L);
+          long to = section.get("to").flatMap(n -> moment(n, "to")).orElse(Long.MAX_VALUE);
+          if (to < from) {
+            problems.add(section.get("to").orElseThrow(), "the span ends before it begins");
+          }
+          return that(section).map(that -> new During(from, to, that, section.line()));
+        });
   }
 
   private Optional<Moment> moment(Node node) {
     return Section.of(node, "at", List.of("time", "that"), problems)
-        .flatMap(
-            section -> {
-              Optional<Long> time =
-                  section.need("time", EXPECTATION, problems).flatMap(n -> moment(n, "time"));
-              Optional<Condition> that = that(section);
-              return time.isPresent() && that.isPresent()
-                  ? Optional.of(new Moment(time.get(), that.get(), section.line()))
-                  : Optional.empty();
-            });
+        .flatMap(section -> {
+          Optional<Long> time =
+              section.need("time", EXPECTATION, problems).flatMap(n -> moment(n, "time"));
+          Optional<Condition> that = that(section);
+          return time.isPresent() && that.isPresent()
+              ? Optional.of(new Moment(time.get(), that.get(), section.line()))
+              : Optional.empty();
+        });
   }
 
   private Optional<Eventually> eventually(Section section) {

@@ -107,14 +107,13 @@ final class FaultReader {
 
   /** Reports faults on services that no step creates. Call it after all steps are read. */
   void checkServices(Vocabulary vocabulary) {
-    services.forEach(
-        (node, service) -> {
-          try {
-            var unused = vocabulary.service(service);
-          } catch (TextException error) {
-            problems.add(node, error);
-          }
-        });
+    services.forEach((node, service) -> {
+      try {
+        var unused = vocabulary.service(service);
+      } catch (TextException error) {
+        problems.add(node, error);
+      }
+    });
   }
 
   /** Reads the id of a healable step; the inner value is empty for {@code all}. */

@@ -28,13 +28,12 @@ final class HistoryReader {
   /** Reads {@code {linearizable: writes, budget: 1000000}}. */
   Optional<History> history(Node node) {
     return Section.of(node, "history", List.of("linearizable", "budget"), problems)
-        .flatMap(
-            section ->
-                section
-                    .need("linearizable", "history", problems)
-                    .flatMap(n -> scalars.oneOf(n, "linearizable", WORDS))
-                    .map(word -> Linearizable.valueOf(word.toUpperCase(Locale.ROOT)))
-                    .map(which -> new History(which, budget(section), section.line())));
+        .flatMap(section ->
+            section
+                .need("linearizable", "history", problems)
+                .flatMap(n -> scalars.oneOf(n, "linearizable", WORDS))
+                .map(word -> Linearizable.valueOf(word.toUpperCase(Locale.ROOT)))
+                .map(which -> new History(which, budget(section), section.line())));
   }
 
   private long budget(Section section) {

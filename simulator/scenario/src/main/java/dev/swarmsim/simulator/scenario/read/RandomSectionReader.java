@@ -113,9 +113,8 @@ final class RandomSectionReader {
         n ->
             scalars
                 .oneOf(n, "budget", List.of("quorum", "none"))
-                .map(
-                    word ->
-                        word.equals("quorum") ? SwarmPlan.Budget.QUORUM : SwarmPlan.Budget.NONE));
+                .map(word ->
+                    word.equals("quorum") ? SwarmPlan.Budget.QUORUM : SwarmPlan.Budget.NONE));
   }
 
   /** Checks that the period is not empty. */
@@ -200,28 +199,26 @@ final class RandomSectionReader {
           .map(template -> new SwarmPlan.Kind(template.toString(), template));
     }
     return Section.of(item, what, List.of("again", "times", "every"), problems)
-        .flatMap(
-            section -> {
-              Optional<Template> template =
-                  section.get("again").flatMap(node -> templates.template(node, "again"));
-              Optional<Range> times =
-                  section.need("times", "again", problems).flatMap(node -> whole(node, "times"));
-              Optional<Range> every =
-                  section
-                      .need("every", "again", problems)
-                      .flatMap(node -> range(node, "every", Range.Unit.DURATION));
-              return template.isPresent() && times.isPresent() && every.isPresent()
-                  ? Optional.of(again(template.get(), times.get(), every.get()))
-                  : Optional.empty();
-            });
+        .flatMap(section -> {
+          Optional<Template> template =
+              section.get("again").flatMap(node -> templates.template(node, "again"));
+          Optional<Range> times =
+              section.need("times", "again", problems).flatMap(node -> whole(node, "times"));
+          Optional<Range> every =
+              section
+                  .need("every", "again", problems)
+                  .flatMap(node -> range(node, "every", Range.Unit.DURATION));
+          return template.isPresent() && times.isPresent() && every.isPresent()
+              ? Optional.of(again(template.get(), times.get(), every.get()))
+              : Optional.empty();
+        });
   }
 
   private static boolean hasKey(Node node, String key) {
     return node instanceof MappingNode mapping
         && mapping.getValue().stream()
-            .anyMatch(
-                entry ->
-                    entry.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key));
+            .anyMatch(entry ->
+                entry.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key));
   }
 
   private static SwarmPlan.Kind again(Template template, Range times, Range every) {
@@ -325,30 +322,29 @@ final class RandomSectionReader {
 
   Optional<LivenessPlan> liveness(Node node) {
     return Section.of(node, "liveness", List.of("heal", "core", "converge-within"), problems)
-        .flatMap(
-            section -> {
-              Optional<Long> heal =
-                  section
-                      .need("heal", "liveness", problems)
-                      .flatMap(n -> scalars.positiveDuration(n, "heal"));
-              Optional<Long> within =
-                  section
-                      .need("converge-within", "liveness", problems)
-                      .flatMap(n -> scalars.positiveDuration(n, "converge-within"));
-              boolean all =
-                  section
-                      .get("core")
-                      .flatMap(n -> scalars.oneOf(n, "core", List.of("random-majority", "all")))
-                      .filter("all"::equals)
-                      .isPresent();
-              return heal.isPresent() && within.isPresent()
-                  ? Optional.of(
-                      new LivenessPlan(
-                          heal.get(),
-                          all ? LivenessPlan.Core.ALL : LivenessPlan.Core.RANDOM_MAJORITY,
-                          within.get(),
-                          section.line()))
-                  : Optional.empty();
-            });
+        .flatMap(section -> {
+          Optional<Long> heal =
+              section
+                  .need("heal", "liveness", problems)
+                  .flatMap(n -> scalars.positiveDuration(n, "heal"));
+          Optional<Long> within =
+              section
+                  .need("converge-within", "liveness", problems)
+                  .flatMap(n -> scalars.positiveDuration(n, "converge-within"));
+          boolean all =
+              section
+                  .get("core")
+                  .flatMap(n -> scalars.oneOf(n, "core", List.of("random-majority", "all")))
+                  .filter("all"::equals)
+                  .isPresent();
+          return heal.isPresent() && within.isPresent()
+              ? Optional.of(
+                  new LivenessPlan(
+                      heal.get(),
+                      all ? LivenessPlan.Core.ALL : LivenessPlan.Core.RANDOM_MAJORITY,
+                      within.get(),
+                      section.line()))
+              : Optional.empty();
+        });
   }
 }

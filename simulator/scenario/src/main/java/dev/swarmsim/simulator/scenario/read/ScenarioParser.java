@@ -348,15 +348,14 @@ public final class ScenarioParser {
     var inline = new TreeMap<String, String>();
     top.get("files")
         .flatMap(node -> Section.open(node, "files", problems))
-        .ifPresent(
-            section -> {
-              for (String path : section.keys()) {
-                section
-                    .get(path)
-                    .flatMap(node -> fileText(node, path, problems))
-                    .ifPresent(text -> inline.put(path, text));
-              }
-            });
+        .ifPresent(section -> {
+          for (String path : section.keys()) {
+            section
+                .get(path)
+                .flatMap(node -> fileText(node, path, problems))
+                .ifPresent(text -> inline.put(path, text));
+          }
+        });
     return new ScenarioFiles(inline, directory);
   }
 
@@ -376,11 +375,10 @@ public final class ScenarioParser {
         new Scalars(problems)
             .text(node, "seed", SEED, "a whole number, or 0x and up to 16 hexadecimal digits");
     try {
-      return given.map(
-          text ->
-              text.startsWith("0x")
-                  ? Long.parseUnsignedLong(text.substring(2), 16)
-                  : text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text, 10));
+      return given.map(text ->
+          text.startsWith("0x")
+              ? Long.parseUnsignedLong(text.substring(2), 16)
+              : text.startsWith("-") ? Long.parseLong(text) : Long.parseUnsignedLong(text, 10));
     } catch (NumberFormatException tooLarge) {
       problems.add(
           node, "seed must fit into 64 bits: from -9223372036854775808 to 18446744073709551615");

@@ -171,13 +171,12 @@ final class SettingsReader {
   NetworkModel network(Optional<Node> node) {
     var standard = NetworkModel.standard();
     return node.flatMap(n -> Section.of(n, "network", NETWORK_KEYS, problems))
-        .map(
-            section ->
-                new NetworkModel(
-                    Scalars.or(
-                        section, "delay", standard.delay(), n -> scalars.distribution(n, "delay")),
-                    Scalars.or(section, "wire", standard.wire(), this::wire),
-                    datagrams(section)))
+        .map(section ->
+            new NetworkModel(
+                Scalars.or(
+                    section, "delay", standard.delay(), n -> scalars.distribution(n, "delay")),
+                Scalars.or(section, "wire", standard.wire(), this::wire),
+                datagrams(section)))
         .orElse(standard);
   }
 
@@ -197,11 +196,10 @@ final class SettingsReader {
     }
     DATAGRAM_KEYS.stream()
         .filter(section::has)
-        .forEach(
-            key ->
-                problems.add(
-                    section.keyNode(key),
-                    "\"%s\" applies only to datagrams; add \"model: datagram\"".formatted(key)));
+        .forEach(key ->
+            problems.add(
+                section.keyNode(key),
+                "\"%s\" applies only to datagrams; add \"model: datagram\"".formatted(key)));
     return Optional.empty();
   }
 
@@ -223,11 +221,9 @@ final class SettingsReader {
   DiskModel disk(Optional<Node> node) {
     var standard = DiskModel.standard();
     return node.flatMap(n -> Section.of(n, "disk", List.of("sync"), problems))
-        .map(
-            section ->
-                new DiskModel(
-                    Scalars.or(
-                        section, "sync", standard.sync(), n -> scalars.distribution(n, "sync"))))
+        .map(section ->
+            new DiskModel(
+                Scalars.or(section, "sync", standard.sync(), n -> scalars.distribution(n, "sync"))))
         .orElse(standard);
   }
 

@@ -100,11 +100,10 @@ final class StepActionReader {
     Optional<String> line =
         scalars
             .text(value, client)
-            .map(
-                text ->
-                    client.equals(ScenarioCatalogue.SHELL)
-                        ? text
-                        : text.strip().replaceAll("\\s*\\R\\s*", " "));
+            .map(text ->
+                client.equals(ScenarioCatalogue.SHELL)
+                    ? text
+                    : text.strip().replaceAll("\\s*\\R\\s*", " "));
     if (line.isEmpty()) {
       return Optional.empty();
     }

@@ -61,13 +61,12 @@ final class StepsReader {
    */
   Optional<Step> untimed(Node node, String why) {
     Section.open(node, "a step", problems)
-        .ifPresent(
-            step -> {
-              rejectKey(step, "at", why);
-              rejectKey(step, "when", why);
-              step(step, Optional.of(0L), Optional.empty());
-              actions.rememberOutput(step);
-            });
+        .ifPresent(step -> {
+          rejectKey(step, "at", why);
+          rejectKey(step, "when", why);
+          step(step, Optional.of(0L), Optional.empty());
+          actions.rememberOutput(step);
+        });
     return steps.stream().findFirst();
   }
 

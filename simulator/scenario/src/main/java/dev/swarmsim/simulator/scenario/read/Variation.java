@@ -68,13 +68,12 @@ public final class Variation {
                     .build());
     section
         .get("settings")
-        .ifPresent(
-            node ->
-                varied.settings(
-                    settings.settings(
-                        Optional.of(node),
-                        scenario.settings().raft().quorumRule(),
-                        plan.orchestrator())));
+        .ifPresent(node ->
+            varied.settings(
+                settings.settings(
+                    Optional.of(node),
+                    scenario.settings().raft().quorumRule(),
+                    plan.orchestrator())));
     section.get("network").ifPresent(n -> varied.network(settings.network(Optional.of(n))));
     section.get("disk").ifPresent(n -> varied.disk(settings.disk(Optional.of(n))));
     return varied.build();

@@ -159,9 +159,8 @@ public final class WorkloadTypos {
         };
     Stream.concat(
             units.stream(), ActionTargets.of(step.action()).stream().flatMap(WorkloadTypos::units))
-        .map(
-            unit ->
-                isKnown(WorkloadName.of(unit).name()) ? unit : unit.replaceFirst("\\.[^.]*$", ""))
+        .map(unit ->
+            isKnown(WorkloadName.of(unit).name()) ? unit : unit.replaceFirst("\\.[^.]*$", ""))
         .forEach(name -> checkName(name, step.line()));
   }
 

@@ -28,15 +28,14 @@ final class BehaviourWriter {
       return "";
     }
     var text = new StringBuilder(key).append(":\n");
-    behaviours.forEach(
-        (name, behaviour) -> {
-          List<String> platforms =
-              builtFor.getOrDefault(name, List.of()).stream().map(CpuPlatform::toString).toList();
-          String start = "  " + YamlScalars.key(name) + ": ";
-          text.append(start)
-              .append(behaviour(behaviour).texts("platforms", platforms).wrapped(start.length()))
-              .append('\n');
-        });
+    behaviours.forEach((name, behaviour) -> {
+      List<String> platforms =
+          builtFor.getOrDefault(name, List.of()).stream().map(CpuPlatform::toString).toList();
+      String start = "  " + YamlScalars.key(name) + ": ";
+      text.append(start)
+          .append(behaviour(behaviour).texts("platforms", platforms).wrapped(start.length()))
+          .append('\n');
+    });
     return text.toString();
   }
 

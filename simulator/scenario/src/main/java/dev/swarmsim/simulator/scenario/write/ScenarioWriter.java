@@ -119,9 +119,8 @@ public final class ScenarioWriter {
     steps();
     scenario
         .swarm()
-        .ifPresent(
-            swarm ->
-                line(scenario.orchestrator().isDefault() ? "swarm" : "random", swarm.toString()));
+        .ifPresent(swarm ->
+            line(scenario.orchestrator().isDefault() ? "swarm" : "random", swarm.toString()));
     scenario.liveness().ifPresent(liveness -> line("liveness", liveness.toString()));
     text.append(new ExpectWriter(scenario.steps()).section(scenario));
     scenario.exercise().map(ExerciseWriter::section).ifPresent(text::append);
@@ -133,9 +132,8 @@ public final class ScenarioWriter {
         .cluster()
         .imported()
         .filter(swarm -> clusterPath.isEmpty())
-        .ifPresent(
-            swarm ->
-                line(EmbeddedSwarm.KEY, YamlScalars.literal(EmbeddedSwarm.pack(swarm.text()), 2)));
+        .ifPresent(swarm ->
+            line(EmbeddedSwarm.KEY, YamlScalars.literal(EmbeddedSwarm.pack(swarm.text()), 2)));
     return text.toString();
   }
 
@@ -159,9 +157,8 @@ public final class ScenarioWriter {
     Map<String, String> inline = scenario.files().inline();
     if (!inline.isEmpty()) {
       text.append("files:\n");
-      inline.forEach(
-          (path, content) ->
-              line("  " + YamlScalars.key(path), YamlScalars.literal(content, FILE_INDENT)));
+      inline.forEach((path, content) ->
+          line("  " + YamlScalars.key(path), YamlScalars.literal(content, FILE_INDENT)));
     }
   }
 

@@ -125,12 +125,11 @@ final class SettingsWriter {
                 given.wire().name().toLowerCase(Locale.ROOT));
     given
         .datagrams()
-        .ifPresent(
-            how ->
-                map.put("model", "datagram")
-                    .unless(how.loss() == 0, "loss", YamlScalars.decimal(how.loss()))
-                    .unless(how.duplicate() == 0, "duplicate", YamlScalars.decimal(how.duplicate()))
-                    .unless(how.reorder(), "reorder", "false"));
+        .ifPresent(how ->
+            map.put("model", "datagram")
+                .unless(how.loss() == 0, "loss", YamlScalars.decimal(how.loss()))
+                .unless(how.duplicate() == 0, "duplicate", YamlScalars.decimal(how.duplicate()))
+                .unless(how.reorder(), "reorder", "false"));
     return map;
   }
 

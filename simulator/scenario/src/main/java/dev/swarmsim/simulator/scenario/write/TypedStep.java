@@ -178,11 +178,10 @@ public final class TypedStep {
     }
     return yaml.replaceAll(", ([a-z-]+): ", " --$1 ")
         .replaceFirst(": ", " ")
-        .transform(
-            text ->
-                OPTION_LIST
-                    .matcher(text)
-                    .replaceAll(list -> Matcher.quoteReplacement(list.group().replace(", ", ","))))
+        .transform(text ->
+            OPTION_LIST
+                .matcher(text)
+                .replaceAll(list -> Matcher.quoteReplacement(list.group().replace(", ", ","))))
         .replace("], [", " ")
         .replace(", ", yaml.contains("[[") ? "," : " ")
         .replaceAll("[\\[\\]{}]", "")
@@ -234,16 +233,12 @@ public final class TypedStep {
   /** A mistyped machine, such as m9, stays a machine, so that the error lists the machines. */
   private static boolean areContainers(List<String> targets, List<String> machines) {
     return targets.stream()
-        .noneMatch(
-            target ->
-                machines.contains(target)
-                    || target.matches("(cp|[mwn])[0-9]+|.* .*")
-                    || Stream.of(Target.Group.values())
-                        .anyMatch(
-                            group ->
-                                group
-                                    .toString()
-                                    .equals(target.replace("control-plane", "manager"))));
+        .noneMatch(target ->
+            machines.contains(target)
+                || target.matches("(cp|[mwn])[0-9]+|.* .*")
+                || Stream.of(Target.Group.values())
+                    .anyMatch(group ->
+                        group.toString().equals(target.replace("control-plane", "manager"))));
   }
 
   private static boolean splits(String fault) {
@@ -254,10 +249,9 @@ public final class TypedStep {
     if (targets.isEmpty()) {
       return FaultCatalogue.named(fault)
           .flatMap(row -> row.subject().defaultText())
-          .orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      fault + ": missing target, such as w1, leader, workers or worker-of web.1"));
+          .orElseThrow(() ->
+              new IllegalArgumentException(
+                  fault + ": missing target, such as w1, leader, workers or worker-of web.1"));
     }
     if (targets.contains("worker-of")) {
       throw new IllegalArgumentException("worker-of needs a task or a pod, as in worker-of web.1");

@@ -147,12 +147,11 @@ final class FormatTables {
   private static String faultKeys() {
     var table = header("key", "faults", "meaning", "values", "default");
     FaultCatalogue.options()
-        .forEach(
-            (key, faults) -> {
-              String fallback =
-                  key.isRequired() ? "required" : code(key.defaultText().stream().toList());
-              table.append(row(code(key.name()), code(faults), key.help(), key.syntax(), fallback));
-            });
+        .forEach((key, faults) -> {
+          String fallback =
+              key.isRequired() ? "required" : code(key.defaultText().stream().toList());
+          table.append(row(code(key.name()), code(faults), key.help(), key.syntax(), fallback));
+        });
     return table.toString();
   }
 

@@ -87,13 +87,12 @@ final class LessonKeys {
           OWN_ACTIONS.stream()
               .flatMap(List::stream)
               .distinct()
-              .map(
-                  key ->
-                      optional(
-                          key.name(),
-                          key.value(),
-                          key.meaning(),
-                          key.fallback().replace("required", "")))
+              .map(key ->
+                  optional(
+                      key.name(),
+                      key.value(),
+                      key.meaning(),
+                      key.fallback().replace("required", "")))
               .toList());
 
   private static final ValueSchema ACTIONS =

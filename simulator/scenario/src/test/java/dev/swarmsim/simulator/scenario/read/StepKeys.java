@@ -39,9 +39,8 @@ final class StepKeys {
       either(
               words(
                   Stream.of(Target.Group.values())
-                      .map(
-                          group ->
-                              new ScenarioCatalogue.Entry(group.toString(), group.description()))
+                      .map(group ->
+                          new ScenarioCatalogue.Entry(group.toString(), group.description()))
                       .toList()),
               ValueSchema.of("", "type", List.of("string", "number")))
           .as("[target](#targets)")
@@ -161,11 +160,10 @@ final class StepKeys {
             Stream.of(action),
             COMMAND.keys().stream()
                 .filter(key -> command.options().contains(key.name()))
-                .map(
-                    key ->
-                        command.isCommand() && key.name().equals("on")
-                            ? optional("on", on, key.meaning(), "`a-live-manager`")
-                            : key))
+                .map(key ->
+                    command.isCommand() && key.name().equals("on")
+                        ? optional("on", on, key.meaning(), "`a-live-manager`")
+                        : key))
         .toList();
   }
 

@@ -136,15 +136,14 @@ record ValueSchema(String syntax, Map<String, Object> json) {
       case List<?> list -> list.stream().map(item -> plain(item, definitions)).toList();
       case Map<?, ?> map -> {
         var result = new LinkedHashMap<Object, Object>();
-        map.forEach(
-            (key, member) -> {
-              if (member instanceof Map.Entry<?, ?> named) {
-                definitions.put((String) named.getKey(), plain(named.getValue(), definitions));
-                result.put("$ref", "#/definitions/" + named.getKey());
-              } else {
-                result.put(key, plain(member, definitions));
-              }
-            });
+        map.forEach((key, member) -> {
+          if (member instanceof Map.Entry<?, ?> named) {
+            definitions.put((String) named.getKey(), plain(named.getValue(), definitions));
+            result.put("$ref", "#/definitions/" + named.getKey());
+          } else {
+            result.put(key, plain(member, definitions));
+          }
+        });
         yield result;
       }
       default -> value;

@@ -50,16 +50,15 @@ final class WithoutPositions {
 
   private static List<Step> steps(List<Step> steps) {
     return steps.stream()
-        .map(
-            step ->
-                new Step(
-                    step.id(),
-                    step.atNanos(),
-                    step.action(),
-                    step.forNanos(),
-                    0,
-                    step.mayFail(),
-                    step.when()))
+        .map(step ->
+            new Step(
+                step.id(),
+                step.atNanos(),
+                step.action(),
+                step.forNanos(),
+                0,
+                step.mayFail(),
+                step.when()))
         .toList();
   }
 

@@ -77,14 +77,11 @@ final class RequestSender {
                               Phrase.NO_REPLY.with(
                                   lastNode, TimeUnit.NANOSECONDS.toMillis(plan.timeoutNanos())))));
       CompletableFuture<?> unused =
-          response.whenComplete(
-              (reply, failure) -> {
-                timeout.cancel();
-                complete(
-                    failure == null
-                        ? new RequestResult.Success(reply)
-                        : RequestResult.failed(failure));
-              });
+          response.whenComplete((reply, failure) -> {
+            timeout.cancel();
+            complete(
+                failure == null ? new RequestResult.Success(reply) : RequestResult.failed(failure));
+          });
     }
 
     private void complete(RequestResult what) {

@@ -137,12 +137,10 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
     var ports = new TreeMap<Integer, String>();
     services
         .values()
-        .forEach(
-            service ->
-                published(service)
-                    .forEach(
-                        port ->
-                            ports.put(port.getPublishedPort(), ObjectKind.SERVICE.name(service))));
+        .forEach(service ->
+            published(service)
+                .forEach(
+                    port -> ports.put(port.getPublishedPort(), ObjectKind.SERVICE.name(service))));
     return ports;
   }
 
@@ -150,10 +148,9 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
   public boolean isHostMode(int port) {
     return services.values().stream()
         .flatMap(SwarmDrawing::published)
-        .anyMatch(
-            config ->
-                config.getPublishedPort() == port
-                    && config.getPublishMode() == PortConfig.PublishMode.HOST);
+        .anyMatch(config ->
+            config.getPublishedPort() == port
+                && config.getPublishMode() == PortConfig.PublishMode.HOST);
   }
 
   private static Stream<PortConfig> published(Service service) {

@@ -72,11 +72,10 @@ final class AllocationDiagnosis {
     String subnets =
         store.all(ObjectKind.NETWORK).stream()
             .filter(network -> ObjectKind.NETWORK.name(network).equals(name))
-            .map(
-                network ->
-                    network.getIpam().getConfigsCount() > 0
-                        ? network.getIpam()
-                        : network.getSpec().getIpam())
+            .map(network ->
+                network.getIpam().getConfigsCount() > 0
+                    ? network.getIpam()
+                    : network.getSpec().getIpam())
             .flatMap(ipam -> ipam.getConfigsList().stream())
             .map(config -> "--subnet " + config.getSubnet())
             .collect(Collectors.joining(" "));

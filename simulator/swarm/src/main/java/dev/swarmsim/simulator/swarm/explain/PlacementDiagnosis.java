@@ -197,9 +197,8 @@ final class PlacementDiagnosis {
     }
     reserved
         .getGenericList()
-        .forEach(
-            generic ->
-                options.add("--generic-resource " + generic.getKind() + "=" + generic.getCount()));
+        .forEach(generic ->
+            options.add("--generic-resource " + generic.getKind() + "=" + generic.getCount()));
     return String.join(" ", options);
   }
 

@@ -55,16 +55,15 @@ final class Placements {
   static List<String> whyWaiting(StoreView view, String taskId, long nowNanos) {
     var lines = new ArrayList<String>();
     view.get(ObjectKind.TASK, taskId)
-        .ifPresent(
-            task -> {
-              if (task.getStatus().getState() == TaskState.NEW) {
-                for (AllocationReason reason : AllocationExplanation.of(view, task)) {
-                  lines.add(reason.toString());
-                }
-              } else if (task.getStatus().getState() == TaskState.PENDING) {
-                nodes(PlacementExplainer.explain(view, task, nowNanos), lines);
-              }
-            });
+        .ifPresent(task -> {
+          if (task.getStatus().getState() == TaskState.NEW) {
+            for (AllocationReason reason : AllocationExplanation.of(view, task)) {
+              lines.add(reason.toString());
+            }
+          } else if (task.getStatus().getState() == TaskState.PENDING) {
+            nodes(PlacementExplainer.explain(view, task, nowNanos), lines);
+          }
+        });
     return lines;
   }
 

@@ -81,13 +81,11 @@ final class PolicyDiagnosis {
     var newest = new LinkedHashMap<String, String>();
     tasks.forEach(task -> newest.put(task.name(), task.id()));
     var affected = new LinkedHashMap<Conclusion, List<String>>();
-    newest.forEach(
-        (name, id) -> {
-          for (UnitCause cause :
-              store.get(ObjectKind.TASK, id).map(this::ofTask).orElse(List.of())) {
-            affected.computeIfAbsent(cause.conclusion(), key -> new ArrayList<>()).add(name);
-          }
-        });
+    newest.forEach((name, id) -> {
+      for (UnitCause cause : store.get(ObjectKind.TASK, id).map(this::ofTask).orElse(List.of())) {
+        affected.computeIfAbsent(cause.conclusion(), key -> new ArrayList<>()).add(name);
+      }
+    });
     return affected.entrySet().stream()
         .map(entry -> entry.getKey().about(entry.getValue()))
         .toList();

@@ -17,10 +17,9 @@ final class SpreadDiagnosis {
   /** Returns one conclusion per preference; none if the task has no node. */
   static List<Conclusion> of(StoreView store, Service service, Task task) {
     return store.get(ObjectKind.NODE, task.getNodeId()).stream()
-        .flatMap(
-            node ->
-                task.getSpec().getPlacement().getSpreadList().stream()
-                    .map(descriptor -> of(service, descriptor, node)))
+        .flatMap(node ->
+            task.getSpec().getPlacement().getSpreadList().stream()
+                .map(descriptor -> of(service, descriptor, node)))
         .toList();
   }
 

@@ -103,10 +103,9 @@ public final class SwarmReasons implements Reasons, SwarmObserver {
   /** Returns the tasks with a name such as {@code web.3}, or with an id prefix; oldest first. */
   public List<TaskHistory> tasks(String nameOrId) {
     return tasks().stream()
-        .filter(
-            history ->
-                history.name().equals(nameOrId)
-                    || (nameOrId.length() >= 6 && history.id().startsWith(nameOrId)))
+        .filter(history ->
+            history.name().equals(nameOrId)
+                || (nameOrId.length() >= 6 && history.id().startsWith(nameOrId)))
         .toList();
   }
 
@@ -129,13 +128,12 @@ public final class SwarmReasons implements Reasons, SwarmObserver {
   }
 
   private Optional<PolicyDiagnosis> diagnosis() {
-    return latest.map(
-        commit ->
-            new PolicyDiagnosis(
-                commit,
-                updates,
-                troubles.map(Troubles::ofTasks).orElse(task -> Optional.empty()),
-                troubles.map(Troubles::silentNodes).orElse(Set.of())));
+    return latest.map(commit ->
+        new PolicyDiagnosis(
+            commit,
+            updates,
+            troubles.map(Troubles::ofTasks).orElse(task -> Optional.empty()),
+            troubles.map(Troubles::silentNodes).orElse(Set.of())));
   }
 
   @Override
@@ -188,13 +186,11 @@ public final class SwarmReasons implements Reasons, SwarmObserver {
     tasks().stream()
         .filter(history -> history.service().equals(name) && !history.deleted())
         .sorted(Comparator.comparing(TaskHistory::name, NaturalOrder.INSTANCE))
-        .forEach(
-            history -> {
-              HistoryEvent last = history.events().getLast();
-              text.event(
-                  new HistoryEvent(
-                      last.timeNanos(), history.name() + " " + last.what(), last.why()));
-            });
+        .forEach(history -> {
+          HistoryEvent last = history.events().getLast();
+          text.event(
+              new HistoryEvent(last.timeNanos(), history.name() + " " + last.what(), last.why()));
+        });
     explainAssumptions(task -> task.getServiceAnnotations().getName().equals(name), text);
     serviceConclusions(name).forEach(text::conclude);
   }

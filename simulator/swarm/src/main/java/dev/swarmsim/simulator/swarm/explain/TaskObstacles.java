@@ -68,9 +68,8 @@ public final class TaskObstacles {
               && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE;
       if (active && (isUnplaced(task) || lost.contains(task.getNodeId()))) {
         toPlace(store, task)
-            .ifPresent(
-                next ->
-                    groups.computeIfAbsent(groupOf(next), first -> new ArrayList<>()).add(next));
+            .ifPresent(next ->
+                groups.computeIfAbsent(groupOf(next), first -> new ArrayList<>()).add(next));
       }
     }
     return groups.values();
@@ -94,12 +93,11 @@ public final class TaskObstacles {
         .get(ObjectKind.SERVICE, task.getServiceId())
         .filter(
             service -> service.getSpec().hasReplicated() || service.getSpec().hasReplicatedJob())
-        .map(
-            service ->
-                task.toBuilder()
-                    .setSpec(service.getSpec().getTask())
-                    .setSpecVersion(service.getSpecVersion())
-                    .build());
+        .map(service ->
+            task.toBuilder()
+                .setSpec(service.getSpec().getTask())
+                .setSpecVersion(service.getSpecVersion())
+                .build());
   }
 
   private static String constraints(Task task) {

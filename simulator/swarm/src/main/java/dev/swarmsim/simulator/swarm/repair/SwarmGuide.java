@@ -195,13 +195,12 @@ final class SwarmGuide implements RepairGuide {
   public List<RepairStep> beforeContact(Quorum group) {
     return world.names().stream()
         .filter(name -> machine(name).powered() && wouldRemove(name, group))
-        .map(
-            name ->
-                new RepairStep(
-                    RepairStep.Kind.MEMBERSHIP,
-                    "give up the forced cluster on " + name,
-                    name,
-                    giveUp(name)))
+        .map(name ->
+            new RepairStep(
+                RepairStep.Kind.MEMBERSHIP,
+                "give up the forced cluster on " + name,
+                name,
+                giveUp(name)))
         .toList();
   }
 

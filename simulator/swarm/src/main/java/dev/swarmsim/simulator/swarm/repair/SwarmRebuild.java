@@ -132,9 +132,8 @@ final class SwarmRebuild {
       }
     }
     var notes = new ArrayList<String>();
-    byReason.forEach(
-        (why, names) ->
-            notes.add("%s must leave and join again: %s".formatted(Prose.list(names), why)));
+    byReason.forEach((why, names) ->
+        notes.add("%s must leave and join again: %s".formatted(Prose.list(names), why)));
     if (!dormant.isEmpty()) {
       notes.add(
           "keep %s off, or start one at a time and ask again: old managers can form a second swarm"
@@ -247,9 +246,8 @@ final class SwarmRebuild {
   private List<String> references(List<Node> nodes) {
     List<String> names = store.all(ObjectKind.NODE).stream().map(SwarmRebuild::hostname).toList();
     return nodes.stream()
-        .map(
-            node ->
-                Collections.frequency(names, hostname(node)) > 1 ? node.getId() : hostname(node))
+        .map(node ->
+            Collections.frequency(names, hostname(node)) > 1 ? node.getId() : hostname(node))
         .map(DockerCommandLine::quote)
         .toList();
   }
@@ -287,9 +285,8 @@ final class SwarmRebuild {
         store.all(ObjectKind.NODE).stream()
             .filter(node -> node.getSpec().getDesiredRole() == NodeSpec.Role.WORKER)
             .filter(node -> !hasVote(node))
-            .filter(
-                node ->
-                    machineOf(node).filter(one -> one.up() && !strays.contains(one)).isPresent())
+            .filter(node ->
+                machineOf(node).filter(one -> one.up() && !strays.contains(one)).isPresent())
             // A new leader lists each node as unknown until it reports.
             .filter(node -> node.getStatus().getState() != NodeStatus.State.DOWN)
             .sorted(Comparator.comparing(SwarmRebuild::hostname, NaturalOrder.INSTANCE))

@@ -82,11 +82,10 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
    */
   void start(int lostContainers) {
     open();
-    process.run(
-        () -> {
-          membership.resume(lostContainers);
-          engine.started();
-        });
+    process.run(() -> {
+      membership.resume(lostContainers);
+      engine.started();
+    });
   }
 
   private void open() {
@@ -122,13 +121,12 @@ public final class Daemon implements MembershipContext, Transport.Listener<NodeM
 
   /** Restarts the agent, so that it reports the machine's new resources. */
   public void resized() {
-    process.run(
-        () -> {
-          if (agent.isPresent()) {
-            stopAgent();
-            startAgent(0);
-          }
-        });
+    process.run(() -> {
+      if (agent.isPresent()) {
+        stopAgent();
+        startAgent(0);
+      }
+    });
   }
 
   @Override

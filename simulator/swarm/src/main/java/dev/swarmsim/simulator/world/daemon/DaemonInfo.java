@@ -48,10 +48,9 @@ final class DaemonInfo {
         led.map(known -> known.store().all(ObjectKind.NODE).size()).orElse(0),
         saved
             .map(known -> managers(daemon.world(), known))
-            .orElseGet(
-                () ->
-                    joining.map(address -> Peer.newBuilder().setAddress(address).build()).stream()
-                        .toList()),
+            .orElseGet(() ->
+                joining.map(address -> Peer.newBuilder().setAddress(address).build()).stream()
+                    .toList()),
         AgentHost.description(daemon.machine()),
         EngineInfo.SERVER_VERSION,
         count(daemon, /* alive= */ true),
@@ -68,11 +67,8 @@ final class DaemonInfo {
   /** Returns the managers with their advertised addresses, which docker prints in join commands. */
   private static List<Peer> managers(Environment world, SavedNode saved) {
     return saved.managers().stream()
-        .map(
-            peer ->
-                peer.toBuilder()
-                    .setAddress(world.machines().asAdvertised(peer.getAddress()))
-                    .build())
+        .map(peer ->
+            peer.toBuilder().setAddress(world.machines().asAdvertised(peer.getAddress())).build())
         .sorted(Comparator.comparing(Peer::getAddress))
         .toList();
   }

@@ -84,26 +84,25 @@ final class NodeEngine extends LocalEngine {
     long calledNanos = world.nowNanos();
     String group = daemon.manager().map(Manager::group).orElse("");
     CompletableFuture<?> unused =
-        done.whenComplete(
-            (reply, failure) -> {
-              boolean same = daemon.manager().map(Manager::group).orElse("").equals(group);
-              try {
-                world
-                    .listener()
-                    .controlled(
-                        new ControlCall(
-                            calledNanos,
-                            world.nowNanos(),
-                            hostname(),
-                            group,
-                            request,
-                            Optional.ofNullable(reply),
-                            Optional.ofNullable(failure)),
-                        same);
-              } catch (RuntimeException bug) {
-                world.fail(bug);
-              }
-            });
+        done.whenComplete((reply, failure) -> {
+          boolean same = daemon.manager().map(Manager::group).orElse("").equals(group);
+          try {
+            world
+                .listener()
+                .controlled(
+                    new ControlCall(
+                        calledNanos,
+                        world.nowNanos(),
+                        hostname(),
+                        group,
+                        request,
+                        Optional.ofNullable(reply),
+                        Optional.ofNullable(failure)),
+                    same);
+          } catch (RuntimeException bug) {
+            world.fail(bug);
+          }
+        });
   }
 
   @Override
@@ -113,12 +112,9 @@ final class NodeEngine extends LocalEngine {
 
   @Override
   public CompletableFuture<String> swarmInit(SwarmInit request, String dataPathAddress) {
-    return inTurn(
-        () ->
-            withDataPath(
-                dataPathAddress,
-                request.forceNewCluster(),
-                () -> daemon.membership().init(request)));
+    return inTurn(() ->
+        withDataPath(
+            dataPathAddress, request.forceNewCluster(), () -> daemon.membership().init(request)));
   }
 
   /**
@@ -152,10 +148,9 @@ final class NodeEngine extends LocalEngine {
   @Override
   public CompletableFuture<NodeSpec.Role> swarmJoin(
       SwarmJoin request, String advertiseAddress, String dataPathAddress) {
-    return inTurn(
-        () ->
-            withDataPath(
-                dataPathAddress, false, () -> daemon.membership().join(request, advertiseAddress)));
+    return inTurn(() ->
+        withDataPath(
+            dataPathAddress, false, () -> daemon.membership().join(request, advertiseAddress)));
   }
 
   @Override
@@ -171,18 +166,17 @@ final class NodeEngine extends LocalEngine {
   /** Starts a change of the membership when the one before has ended (moby's controlMutex). */
   private <T> CompletableFuture<T> inTurn(Supplier<CompletableFuture<T>> change) {
     return operations()
-        .submitAsync(
-            () -> {
-              CompletableFuture<T> done =
-                  lastChange.isDone()
-                      ? change.get()
-                      : lastChange
-                          .handle((result, failure) -> 0L)
-                          .thenCompose(daemon.process()::sleep)
-                          .thenCompose(ended -> change.get());
-              lastChange = done;
-              return done;
-            });
+        .submitAsync(() -> {
+          CompletableFuture<T> done =
+              lastChange.isDone()
+                  ? change.get()
+                  : lastChange
+                      .handle((result, failure) -> 0L)
+                      .thenCompose(daemon.process()::sleep)
+                      .thenCompose(ended -> change.get());
+          lastChange = done;
+          return done;
+        });
   }
 
   private static List<LogLine> logs(Machine machine, String containerId) {

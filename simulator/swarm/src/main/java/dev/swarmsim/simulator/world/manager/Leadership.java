@@ -103,11 +103,10 @@ public final class Leadership {
     String name = term + (isRestored ? " of " + manager.group() : "");
     var stream = daemon.machine().random(daemon.world().streams(), "office", name);
     var loops = new ArrayList<LoopFactory>();
-    loops.add(
-        (transactor, random) -> {
-          dispatcher = new Dispatcher(daemon.nodeId(), manager, transactor, random);
-          return dispatcher;
-        });
+    loops.add((transactor, random) -> {
+      dispatcher = new Dispatcher(daemon.nodeId(), manager, transactor, random);
+      return dispatcher;
+    });
     loops.addAll(daemon.world().loops());
     this.leader =
         new Leader(
@@ -390,12 +389,11 @@ public final class Leadership {
             .raft()
             .configuration()
             .member(member)
-            .ifPresent(
-                known ->
-                    change(
-                        number,
-                        member,
-                        new MembershipChange.AddVoter(new Member(member, address, known.name()))));
+            .ifPresent(known ->
+                change(
+                    number,
+                    member,
+                    new MembershipChange.AddVoter(new Member(member, address, known.name()))));
       }
       case LeaderEffect.RemoveMember(var number, var nodeId, var raftId) -> {
         var member = new MemberId(raftId);
@@ -438,10 +436,8 @@ public final class Leadership {
         .filter(member -> targets.contains(member.raftId()))
         .filter(member -> member.reachable() && isResponsive(member))
         .findFirst()
-        .ifPresent(
-            to ->
-                manager.input(
-                    new Input.TransferLeadership(++lastToken, new MemberId(to.raftId()))));
+        .ifPresent(to ->
+            manager.input(new Input.TransferLeadership(++lastToken, new MemberId(to.raftId()))));
   }
 
   private boolean isResponsive(dev.swarmsim.scheduler.leader.Member member) {

@@ -18,13 +18,12 @@ final class TemplateRule {
             ? request.getCreateService().getSpec().getTask()
             : request.getUpdateService().getSpec().getTask();
     return TemplateCheck.validate(spec)
-        .map(
-            message ->
-                ControlReply.newBuilder()
-                    .setError(
-                        ControlError.newBuilder()
-                            .setCode(ControlError.Code.INVALID_ARGUMENT)
-                            .setMessage(message))
-                    .build());
+        .map(message ->
+            ControlReply.newBuilder()
+                .setError(
+                    ControlError.newBuilder()
+                        .setCode(ControlError.Code.INVALID_ARGUMENT)
+                        .setMessage(message))
+                .build());
   }
 }

@@ -18,11 +18,10 @@ public final class CertificateAuthority {
         .map(Manager::store)
         .filter(store -> store.get(ObjectKind.NODE, nodeId).isPresent())
         .flatMap(store -> store.cluster())
-        .flatMap(
-            cluster ->
-                daemon
-                    .machine()
-                    .certificate()
-                    .map(own -> own.issue(cluster.getSpec(), daemon.process().wallNanos())));
+        .flatMap(cluster ->
+            daemon
+                .machine()
+                .certificate()
+                .map(own -> own.issue(cluster.getSpec(), daemon.process().wallNanos())));
   }
 }

@@ -48,11 +48,8 @@ public final class JoinProxy {
       var unused =
           daemon
               .call(JoinTarget.of(leader.get(), true), request, RaftJoin.TIMEOUT_NANOS)
-              .handle(
-                  (reply, failure) ->
-                      failure == null
-                          ? result.complete(reply)
-                          : result.completeExceptionally(failure));
+              .handle((reply, failure) ->
+                  failure == null ? result.complete(reply) : result.completeExceptionally(failure));
     }
   }
 

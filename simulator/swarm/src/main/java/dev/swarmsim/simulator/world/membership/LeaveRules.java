@@ -28,9 +28,8 @@ final class LeaveRules {
         daemon
             .gateway()
             .submit(list.build())
-            .handle(
-                (reply, failure) ->
-                    failure == null ? error(reply) : EngineErrors.leaderlessLeaves())
+            .handle((reply, failure) ->
+                failure == null ? error(reply) : EngineErrors.leaderlessLeaves())
             .thenAccept(refusal::completeExceptionally);
     daemon
         .process()

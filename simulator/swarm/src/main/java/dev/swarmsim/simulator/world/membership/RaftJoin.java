@@ -92,17 +92,16 @@ final class RaftJoin {
     var own = call;
     var unused =
         call.get()
-            .whenComplete(
-                (reply, failure) ->
-                    daemon
-                        .process()
-                        .after(
-                            0,
-                            () -> {
-                              if (call.equals(own)) {
-                                onEnd(reply, failure);
-                              }
-                            }));
+            .whenComplete((reply, failure) ->
+                daemon
+                    .process()
+                    .after(
+                        0,
+                        () -> {
+                          if (call.equals(own)) {
+                            onEnd(reply, failure);
+                          }
+                        }));
   }
 
   private JoinTarget anyManager() {

@@ -190,11 +190,10 @@ public final class SwarmBootstrap {
                 .setGetCluster(ControlRequest.GetCluster.getDefaultInstance()))
         .thenCompose(reply -> submit(merged(reply.getCluster())))
         .thenApply(reply -> nodeId)
-        .exceptionallyCompose(
-            failure -> {
-              membership.leaveSwarm();
-              return CompletableFuture.failedFuture(settingsError(failure));
-            });
+        .exceptionallyCompose(failure -> {
+          membership.leaveSwarm();
+          return CompletableFuture.failedFuture(settingsError(failure));
+        });
   }
 
   private static Throwable settingsError(Throwable failure) {

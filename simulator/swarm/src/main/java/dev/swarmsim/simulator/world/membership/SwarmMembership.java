@@ -71,13 +71,12 @@ public final class SwarmMembership {
     daemon
         .machine()
         .saved()
-        .ifPresent(
-            saved -> {
-              lostContainers = lost;
-              resumed = true;
-              daemon.machine().host().reportChange();
-              startUnlessLocked(saved);
-            });
+        .ifPresent(saved -> {
+          lostContainers = lost;
+          resumed = true;
+          daemon.machine().host().reportChange();
+          startUnlessLocked(saved);
+        });
   }
 
   private void startUnlessLocked(SavedNode saved) {

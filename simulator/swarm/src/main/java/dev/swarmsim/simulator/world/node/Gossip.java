@@ -184,9 +184,8 @@ public final class Gossip {
         .filter(container -> container.state() != Container.State.CREATED)
         .filter(container -> container.health() != Container.Health.STARTING)
         .filter(container -> container.startedAtNanos() <= nanos - SPREAD_NANOS)
-        .filter(
-            container ->
-                container.state() == Container.State.RUNNING || container.endedAtNanos() >= nanos)
+        .filter(container ->
+            container.state() == Container.State.RUNNING || container.endedAtNanos() >= nanos)
         .map(Container::task)
         .toList();
   }

@@ -89,13 +89,12 @@ public final class Machines {
   /** Returns the machine with this name or IP address; a manager that advertises it comes first. */
   public Optional<Machine> resolve(String host) {
     return find(host)
-        .or(
-            () ->
-                inPlanOrder.stream()
-                    .filter(machine -> machine.ip().has(host))
-                    .min(
-                        Comparator.comparing(
-                            machine -> !machine.saved().map(SavedNode::manager).orElse(false))));
+        .or(() ->
+            inPlanOrder.stream()
+                .filter(machine -> machine.ip().has(host))
+                .min(
+                    Comparator.comparing(
+                        machine -> !machine.saved().map(SavedNode::manager).orElse(false))));
   }
 
   /** Returns the machine at a transport address, {@code hostname:port}. */

@@ -69,10 +69,9 @@ public record NodeCertificate(long notBeforeNanos, long notAfterNanos, long root
   /** Returns the error of a node that validates its own certificate; empty if it is valid. */
   public Optional<String> validationError(String nodeId, long wallNanos) {
     return violatedBound(wallNanos, RFC_1123)
-        .map(
-            bound ->
-                "certificate (1 - %s) not valid %s, and it is currently %s: %s"
-                    .formatted(nodeId, bound, date(wallNanos, RFC_1123), INVALID));
+        .map(bound ->
+            "certificate (1 - %s) not valid %s, and it is currently %s: %s"
+                .formatted(nodeId, bound, date(wallNanos, RFC_1123), INVALID));
   }
 
   /** Returns the error of a peer in a TLS handshake; empty if the certificate is valid. */

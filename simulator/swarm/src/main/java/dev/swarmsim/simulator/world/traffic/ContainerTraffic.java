@@ -83,18 +83,16 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
             : neighbours
                 .containerAt(address)
                 .map(Neighbours.Attached::owner)
-                .or(
-                    () ->
-                        neighbours
-                            .machineAt(address)
-                            .filter(
-                                machine ->
-                                    machine.powered()
-                                        && neighbours
-                                            .world()
-                                            .gossip()
-                                            .underlay()
-                                            .linked(neighbours.machine(), machine, true)));
+                .or(() ->
+                    neighbours
+                        .machineAt(address)
+                        .filter(machine ->
+                            machine.powered()
+                                && neighbours
+                                    .world()
+                                    .gossip()
+                                    .underlay()
+                                    .linked(neighbours.machine(), machine, true)));
     return target.stream()
         .filter(owner -> fitsThrough(address, owner, dataBytes + PacketFilters.PING_HEADER_BYTES))
         .mapToLong(machine -> traffic.roundTripNanos(machine.hostname()))
@@ -177,14 +175,12 @@ record ContainerTraffic(MachineTraffic traffic, Neighbours neighbours, String ho
     return neighbours
         .containerAt(address)
         .map(found -> IngressRouter.to(found.owner(), found.container(), port))
-        .or(
-            () ->
-                neighbours
-                    .machineAt(address)
-                    .map(
-                        machine ->
-                            traffic.orOnHostNetwork(
-                                machine, port, traffic.connectFromOutside(machine, port))))
+        .or(() ->
+            neighbours
+                .machineAt(address)
+                .map(machine ->
+                    traffic.orOnHostNetwork(
+                        machine, port, traffic.connectFromOutside(machine, port))))
         .orElseGet(Route.UnknownHost::new);
   }
 }

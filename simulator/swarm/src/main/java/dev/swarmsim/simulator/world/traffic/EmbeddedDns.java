@@ -70,9 +70,8 @@ record EmbeddedDns(Neighbours neighbours) {
         : neighbours
             .on(network)
             .filter(attached -> Gossip.isAnnounced(attached.container()))
-            .filter(
-                attached ->
-                    names(attached).anyMatch(own -> !own.isEmpty() && own.equalsIgnoreCase(name)))
+            .filter(attached ->
+                names(attached).anyMatch(own -> !own.isEmpty() && own.equalsIgnoreCase(name)))
             .map(Neighbours.Attached::address)
             .toList();
   }

@@ -56,10 +56,9 @@ record HostTraffic(MachineTraffic traffic, Environment world, Machine machine)
   @Override
   public OptionalLong pingNanos(String address) {
     return machineAt(address).stream()
-        .filter(
-            other ->
-                other == machine
-                    || (other.powered() && world.gossip().underlay().linked(machine, other, true)))
+        .filter(other ->
+            other == machine
+                || (other.powered() && world.gossip().underlay().linked(machine, other, true)))
         .mapToLong(other -> traffic.roundTripNanos(other.hostname()))
         .findFirst();
   }
@@ -81,17 +80,16 @@ record HostTraffic(MachineTraffic traffic, Environment world, Machine machine)
               traffic.roundTripNanos(open.node()),
               call ->
                   ContainerServers.respond(open, call)
-                      .map(
-                          reply ->
-                              traffic
-                                      .router()
-                                      .forwards(
-                                          entry.get(),
-                                          world.machines().named(open.node()),
-                                          open,
-                                          reply.sizeBytes())
-                                  ? reply
-                                  : HttpReply.LOST));
+                      .map(reply ->
+                          traffic
+                                  .router()
+                                  .forwards(
+                                      entry.get(),
+                                      world.machines().named(open.node()),
+                                      open,
+                                      reply.sizeBytes())
+                              ? reply
+                              : HttpReply.LOST));
       case Route.Open open -> new Reset();
       case Route.Closed closed -> new Reset();
       case Route.Silent silent -> new Dropped();

@@ -35,21 +35,17 @@ public final class IngressRouter {
   /** Opens a connection to a port of a machine. */
   public Route route(Machine entry, PortConfig.Protocol protocol, int port) {
     return local(entry, protocol, port)
-        .orElseGet(
-            () -> {
-              List<Gossip.Known> known = gossip.known(entry);
-              return balancers
-                  .computeIfAbsent(entry.hostname(), name -> new RoutingMesh())
-                  .next(known.stream().map(Gossip.Known::task).toList(), protocol, port)
-                  .flatMap(
-                      task ->
-                          known.stream().filter(backend -> backend.task().equals(task)).findFirst())
-                  .flatMap(
-                      backend ->
-                          ingress(backend, protocol, port)
-                              .map(target -> forward(entry, backend, target)))
-                  .orElseGet(Route.Closed::new);
-            });
+        .orElseGet(() -> {
+          List<Gossip.Known> known = gossip.known(entry);
+          return balancers
+              .computeIfAbsent(entry.hostname(), name -> new RoutingMesh())
+              .next(known.stream().map(Gossip.Known::task).toList(), protocol, port)
+              .flatMap(
+                  task -> known.stream().filter(backend -> backend.task().equals(task)).findFirst())
+              .flatMap(backend ->
+                  ingress(backend, protocol, port).map(target -> forward(entry, backend, target)))
+              .orElseGet(Route.Closed::new);
+        });
   }
 
   /** Returns whether a connection would reach a container, whichever backend is chosen. */
@@ -57,17 +53,13 @@ public final class IngressRouter {
     List<Route> routes =
         local(entry, protocol, port)
             .map(List::of)
-            .orElseGet(
-                () ->
-                    gossip.known(entry).stream()
-                        .flatMap(
-                            backend ->
-                                ingress(backend, protocol, port)
-                                    .map(
-                                        target ->
-                                            forward(entry, backend, target, this::tunnelIsOpen))
-                                    .stream())
-                        .toList());
+            .orElseGet(() ->
+                gossip.known(entry).stream()
+                    .flatMap(backend ->
+                        ingress(backend, protocol, port)
+                            .map(target -> forward(entry, backend, target, this::tunnelIsOpen))
+                            .stream())
+                    .toList());
     return !routes.isEmpty() && routes.stream().allMatch(Route.Open.class::isInstance);
   }
 
@@ -98,21 +90,19 @@ public final class IngressRouter {
     }
     int count = Math.min(max, backends.size());
     return IntStream.range(0, count)
-        .mapToObj(
-            turn ->
-                backends.get(
-                    (int) ((cursor + (long) turn * backends.size() / count) % backends.size())))
-        .map(
-            backend ->
-                visit(
+        .mapToObj(turn ->
+            backends.get(
+                (int) ((cursor + (long) turn * backends.size() / count) % backends.size())))
+        .map(backend ->
+            visit(
+                entry,
+                backend.owner(),
+                ContainerServers.name(backend.task()),
+                forward(
                     entry,
-                    backend.owner(),
-                    ContainerServers.name(backend.task()),
-                    forward(
-                        entry,
-                        backend,
-                        ingress(backend, protocol, port).orElseThrow(),
-                        this::tunnelIsOpen)))
+                    backend,
+                    ingress(backend, protocol, port).orElseThrow(),
+                    this::tunnelIsOpen)))
         .toList();
   }
 

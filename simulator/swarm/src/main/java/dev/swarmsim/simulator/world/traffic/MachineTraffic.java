@@ -65,14 +65,13 @@ public final class MachineTraffic implements MachineNetwork {
     return world
         .machines()
         .resolve(host)
-        .filter(
-            server ->
-                !server.powered()
-                    || !underlay.linked(machine, server, false)
-                    || underlay
-                        .filters()
-                        .firewall(machine.hostname(), server.hostname(), port)
-                        .isPresent())
+        .filter(server ->
+            !server.powered()
+                || !underlay.linked(machine, server, false)
+                || underlay
+                    .filters()
+                    .firewall(machine.hostname(), server.hostname(), port)
+                    .isPresent())
         .isPresent();
   }
 
@@ -97,9 +96,8 @@ public final class MachineTraffic implements MachineNetwork {
       return published;
     }
     return entry.containers().active().stream()
-        .filter(
-            container ->
-                container.state().alive() && new Neighbours(world, entry, container).isOn("host"))
+        .filter(container ->
+            container.state().alive() && new Neighbours(world, entry, container).isOn("host"))
         .map(container -> IngressRouter.to(entry, container, port))
         .filter(route -> route instanceof Route.Open open && ContainerServers.listens(open))
         .findFirst()

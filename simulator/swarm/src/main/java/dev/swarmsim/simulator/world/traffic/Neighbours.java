@@ -53,23 +53,18 @@ record Neighbours(Environment world, Machine machine, Container client) {
     return (overlay ? world.machines().all() : List.of(machine))
         .stream()
             .filter(Machine::powered)
-            .flatMap(
-                owner ->
-                    owner.containers().active().stream()
-                        .filter(container -> container.state().alive())
-                        .flatMap(container -> attached(owner, container, network.getId())));
+            .flatMap(owner ->
+                owner.containers().active().stream()
+                    .filter(container -> container.state().alive())
+                    .flatMap(container -> attached(owner, container, network.getId())));
   }
 
   private static Stream<Attached> attached(Machine owner, Container container, String networkId) {
     return container.task().getNetworksList().stream()
         .filter(at -> at.getNetwork().getId().equals(networkId) && at.getAddressesCount() > 0)
-        .map(
-            at ->
-                new Attached(
-                    owner,
-                    container,
-                    Dns.address(container.task(), networkId),
-                    at.getAliasesList()));
+        .map(at ->
+            new Attached(
+                owner, container, Dns.address(container.task(), networkId), at.getAliasesList()));
   }
 
   /**
@@ -85,11 +80,10 @@ record Neighbours(Environment world, Machine machine, Container client) {
             .map(List::getFirst)
             .toList();
     return names.stream()
-        .flatMap(
-            name ->
-                networks().stream()
-                    .flatMap(this::on)
-                    .filter(found -> found.container().name().equals(name)))
+        .flatMap(name ->
+            networks().stream()
+                .flatMap(this::on)
+                .filter(found -> found.container().name().equals(name)))
         .map(Attached::address)
         .limit(1)
         .toList();
@@ -117,27 +111,23 @@ record Neighbours(Environment world, Machine machine, Container client) {
   List<Gossip.Known> behind(String address) {
     List<Network> networks = networks();
     return world.gossip().known(machine).stream()
-        .filter(
-            known ->
-                networks.stream()
-                    .anyMatch(
-                        network ->
-                            Dns.vip(known.task(), network.getId()).equals(Optional.of(address))))
+        .filter(known ->
+            networks.stream()
+                .anyMatch(
+                    network -> Dns.vip(known.task(), network.getId()).equals(Optional.of(address))))
         .toList();
   }
 
   /** Returns the client's network that has an address in its subnet. */
   Optional<Network> networkOf(String address) {
     return Subnet.parse(address + "/32")
-        .flatMap(
-            single ->
-                networks().stream()
-                    .filter(
-                        network ->
-                            network.getIpam().getConfigsList().stream()
-                                .flatMap(config -> Subnet.parse(config.getSubnet()).stream())
-                                .anyMatch(single::overlaps))
-                    .findFirst());
+        .flatMap(single ->
+            networks().stream()
+                .filter(network ->
+                    network.getIpam().getConfigsList().stream()
+                        .flatMap(config -> Subnet.parse(config.getSubnet()).stream())
+                        .anyMatch(single::overlaps))
+                .findFirst());
   }
 
   /** Returns the machine at an address. The gateway of a bridge is the client's own machine. */

@@ -159,10 +159,9 @@ public final class Scalars {
   public Optional<CpuPlatform> platform(Node node) {
     List<String> words = Stream.of(CpuPlatform.values()).map(CpuPlatform::toString).toList();
     return text(node, "a platform")
-        .flatMap(
-            word ->
-                CpuPlatform.named(word)
-                    .or(() -> oneOf(node, "a platform", words).flatMap(CpuPlatform::named)));
+        .flatMap(word ->
+            CpuPlatform.named(word)
+                .or(() -> oneOf(node, "a platform", words).flatMap(CpuPlatform::named)));
   }
 
   /** Reads {@code 5ms}, {@code 1ms..5ms} or {@code {min: 1ms, exp: 5ms}}. */
@@ -171,14 +170,13 @@ public final class Scalars {
       return parsed(node, what, Scalars::fixedOrRange);
     }
     return Section.of(node, what, List.of("min", "exp"), problems)
-        .flatMap(
-            section -> {
-              long min = section.get("min").flatMap(n -> duration(n, "min")).orElse(0L);
-              return section
-                  .need("exp", what, problems)
-                  .flatMap(n -> duration(n, "exp"))
-                  .map(mean -> new Distribution.Exponential(min, mean));
-            });
+        .flatMap(section -> {
+          long min = section.get("min").flatMap(n -> duration(n, "min")).orElse(0L);
+          return section
+              .need("exp", what, problems)
+              .flatMap(n -> duration(n, "exp"))
+              .map(mean -> new Distribution.Exponential(min, mean));
+        });
   }
 
   private static Distribution fixedOrRange(String text) throws TextException {

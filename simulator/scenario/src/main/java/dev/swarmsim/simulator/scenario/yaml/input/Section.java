@@ -44,15 +44,14 @@ public final class Section {
   public static Optional<Section> of(
       Node node, String what, Collection<String> keys, Problems problems) {
     Optional<Section> section = open(node, what, problems);
-    section.ifPresent(
-        opened -> {
-          for (String key : opened.keys()) {
-            if (!keys.contains(key)) {
-              problems.unknownOf(
-                  opened.keyNode(key), "unknown key \"%s\" in %s".formatted(key, what), key, keys);
-            }
-          }
-        });
+    section.ifPresent(opened -> {
+      for (String key : opened.keys()) {
+        if (!keys.contains(key)) {
+          problems.unknownOf(
+              opened.keyNode(key), "unknown key \"%s\" in %s".formatted(key, what), key, keys);
+        }
+      }
+    });
     return section;
   }
 
