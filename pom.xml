@@ -32,51 +32,51 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
 
     <!-- Libraries. -->
-    <archunit.version>1.5.0</archunit.version>
-    <axe-core.version>4.10.1</axe-core.version>
-    <errorprone.version>2.52.0</errorprone.version>
+    <archunit.version>1.5.1</archunit.version>
+    <axe-core.version>4.14.1</axe-core.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <micrometer.version>1.17.3</micrometer.version>
-    <docker-java.version>3.4.1</docker-java.version>
-    <kubernetes-proto.version>27.0.0</kubernetes-proto.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <docker-java.version>3.7.1</docker-java.version>
+    <kubernetes-proto.version>27.0.1</kubernetes-proto.version>
     <prism.version>1.30.0</prism.version>
     <!-- Pinned: the licence terms change from 1.10 on. -->
     <jqwik.version>1.9.3</jqwik.version>
+    <!-- jqwik 1.9.3 is built for JUnit 5, and so are the tests of those who use the testkits. -->
     <junit.version>5.14.4</junit.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-io.version>2.20.0</commons-io.version>
-    <commons-lang3.version>3.18.0</commons-lang3.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
     <picocli.version>4.7.7</picocli.version>
-    <re2j.version>1.8</re2j.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <re2j.version>1.9</re2j.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <zxing.version>3.5.4</zxing.version>
+    <zxing.version>3.6.0</zxing.version>
 
     <!-- Plugins. -->
-    <git-commit-id-maven-plugin.version>9.2.0</git-commit-id-maven-plugin.version>
+    <git-commit-id-maven-plugin.version>10.1.1</git-commit-id-maven-plugin.version>
     <jacoco-maven-plugin.version>0.8.16</jacoco-maven-plugin.version>
-    <maven-clean-plugin.version>3.4.1</maven-clean-plugin.version>
+    <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
-    <maven-dependency-plugin.version>3.8.1</maven-dependency-plugin.version>
-    <maven-enforcer-plugin.version>3.6.1</maven-enforcer-plugin.version>
-    <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
-    <maven-jar-plugin.version>3.5.0</maven-jar-plugin.version>
+    <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
+    <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
+    <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
     <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
-    <maven-resources-plugin.version>3.4.0</maven-resources-plugin.version>
+    <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
-    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
-    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
-    <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
+    <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
     <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
     <pitest-maven.version>1.30.2</pitest-maven.version>
-    <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
+    <protobuf-maven-plugin.version>5.1.14</protobuf-maven-plugin.version>
 
     <!-- The profiles change these. -->
     <excludedGroups>slow</excludedGroups>
@@ -98,6 +98,9 @@
 
     <!-- Modules that need more (the formatter's window into javac) append to this. -->
     <swarmsim.test.jvm.args/>
+
+    <!-- A module with code from protoc turns off the lint that this code fails. Error Prone has the same check, and skips generated code. -->
+    <swarmsim.lints.more/>
 
     <!-- A renamed module sets this to "install", and swarmsim.former.name to its old artifactId. -->
     <swarmsim.former.phase>none</swarmsim.former.phase>
@@ -352,7 +355,7 @@
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
       </dependency>
-      <!-- The versions that commons-compress needs; docker-java would select older ones. -->
+      <!-- For commons-compress; docker-java would select versions that are too old for it. -->
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
@@ -467,7 +470,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobuf-maven-plugin.version}</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protobuf.version}</protoc>
             <sourceDirectories>
               <sourceDirectory>src/main/proto</sourceDirectory>
             </sourceDirectories>
@@ -490,17 +493,39 @@
             <failOnWarning>${swarmsim.warnings.fail}</failOnWarning>
             <compilerArgs>
               <arg>-parameters</arg>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
-              <!-- For a compiler in its own process, as when Maven runs on an older JDK. It ends before the optimising JIT pays off. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xms512m</arg>
+              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path${swarmsim.lints.more}</arg>
             </compilerArgs>
           </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${maven-enforcer-plugin.version}</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>versions</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>swarmsim needs Maven 3.10 or newer, and this is ${maven.version}; install a newer one</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                  <message>swarmsim needs a JDK ${maven.compiler.release} or newer, and Maven runs on ${java.version}; set JAVA_HOME to a newer one</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
@@ -679,32 +704,6 @@
 
   <profiles>
     <profile>
-      <!-- Finds a newer JDK than Maven's. Only here, because the plugin does not support parallel builds. -->
-      <id>older-jdk</id>
-      <activation>
-        <jdk>(,21)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>${maven-toolchains-plugin.version}</version>
-            <configuration>
-              <version>[21,)</version>
-            </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- For users: compiles no tests, and tolerates the warnings of a newer compiler. -->
       <id>quick</id>
       <properties>
@@ -761,21 +760,11 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
+                <!-- .mvn/jvm.config opens the compiler's packages to it. -->
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.*</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <!-- For a compiler in its own process. In Maven's process, .mvn/jvm.config opens the same packages. -->
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

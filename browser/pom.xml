@@ -19,10 +19,9 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- Pinned: the patches name TeaVM's private members. -->
     <teavm.version>0.16.0</teavm.version>
-    <asm.version>9.10.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <exec-maven-plugin.version>3.6.2</exec-maven-plugin.version>
-    <swarmsim.browser.java>${java.home}/bin/java</swarmsim.browser.java>
+    <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
     <!-- "readable" keeps the names of classes and methods, for stack traces and profiles. -->
     <swarmsim.browser.names>minified</swarmsim.browser.names>
   </properties>
@@ -101,7 +100,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>${exec-maven-plugin.version}</version>
         <configuration>
-          <executable>${swarmsim.browser.java}</executable>
+          <executable>${java.home}/bin/java</executable>
         </configuration>
         <executions>
           <execution>
@@ -147,17 +146,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- The plugin looks up a plain name in the toolchain, which the parent's profile of this name selects. -->
-      <id>older-jdk</id>
-      <activation>
-        <jdk>(,21)</jdk>
-      </activation>
-      <properties>
-        <swarmsim.browser.java>java</swarmsim.browser.java>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -1,7 +1,7 @@
 # Starts the JVM. Sourced by ./swarmsim and by the launcher of the packages, which set:
 #   java   the java command
 #   jar    the program
-#   cache  an AOT cache (*.aot) or a class archive; the JVM ignores one that does not fit
+#   cache  an AOT cache; the JVM ignores one that does not fit
 # shellcheck shell=sh disable=SC2154
 
 # A search spends its first minutes waiting for the optimising compiler. Less inlining shortens that
@@ -42,15 +42,10 @@ case $user_options in *-Xshare:* | *SharedArchiveFile*) cache= ;; esac
 
 classes=
 if [ -s "$cache" ]; then
-  case $cache in
-    *.aot)
-      classes=-XX:AOTCache=$cache
-      # The cache also records that a short run needed no optimising compiler. A campaign that
-      # follows this record is a third slower in its first minute; shorter searches are faster.
-      [ "${1:-}" != fuzz ] || tuning="$tuning -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
-      ;;
-    *) classes=-XX:SharedArchiveFile=$cache ;;
-  esac
+  classes=-XX:AOTCache=$cache
+  # The cache also records that a short run needed no optimising compiler. A campaign that
+  # follows this record is a third slower in its first minute; shorter searches are faster.
+  [ "${1:-}" != fuzz ] || tuning="$tuning -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
 fi
 
 terminals=

@@ -48,10 +48,11 @@
             </goals>
             <configuration>
               <rules>
-                <evaluateBeanshell>
-                  <condition>"${session.projects}".contains("swarmsim-base")</condition>
-                  <message>simulator is the parent of other modules and has no code: name one of them, as in -pl simulator/runner -am</message>
-                </evaluateBeanshell>
+                <requireProperty>
+                  <property>session.projects</property>
+                  <regex>.*swarmsim-base.*</regex>
+                  <regexMessage>simulator is the parent of other modules and has no code: name one of them, as in -pl simulator/runner -am</regexMessage>
+                </requireProperty>
               </rules>
             </configuration>
           </execution>

@@ -20,6 +20,13 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       # As root, because the script installs packages and tests the image in a mount namespace.
       - run: sudo --preserve-env=CI,JAVA_HOME env "PATH=$PATH" .ci/run
       - if: failure()
@@ -45,7 +52,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 21
+          java-version: 25
           cache: maven
       - if: runner.os == 'macOS'
         shell: bash

@@ -22,7 +22,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 21
+          java-version: 25
           cache: maven
       - run: scripts/lessons dist/lessons
       - uses: actions/upload-pages-artifact@v4

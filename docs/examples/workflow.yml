@@ -7,6 +7,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: {submodules: true}
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
       - uses: ./tools/swarmsim
         with: {arguments: scenarios/}
 
@@ -18,6 +20,8 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: {submodules: true}
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
       - uses: ./tools/swarmsim
         with:
           command: fuzz
@@ -37,5 +41,7 @@ jobs:
         with: {submodules: true}
       - uses: actions/download-artifact@v7
         with: {path: parts}
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: 25}
       - uses: ./tools/swarmsim
         with: {command: fuzz, arguments: --merge parts}

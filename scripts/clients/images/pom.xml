@@ -10,7 +10,7 @@
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
-      <version>1.21.3</version>
+      <version>2.0.5</version>
     </dependency>
   </dependencies>
 
@@ -18,12 +18,12 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
       </plugin>
       <plugin>
         <groupId>io.fabric8</groupId>
         <artifactId>docker-maven-plugin</artifactId>
-        <version>0.46.0</version>
+        <version>0.49.0</version>
         <configuration>
           <skipExtendedAuth>true</skipExtendedAuth>
           <authConfig>

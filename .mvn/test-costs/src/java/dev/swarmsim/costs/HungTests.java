@@ -42,7 +42,7 @@ public final class HungTests implements TestExecutionListener {
     }
     timer.cancel(false);
     timer = new CompletableFuture<>();
-    var unused =
+    var _ =
         timer
             .completeOnTimeout(null, Long.parseLong(LIMIT_SECONDS), TimeUnit.SECONDS)
             .thenRun(() -> halt(position));

@@ -63,7 +63,7 @@ public final class Main {
   }
 
   private static CliContext context(InterruptHandler interrupt) {
-    // The launcher detects which streams are terminals; Java 21 cannot check them separately.
+    // The launcher detects which streams are terminals; Java cannot check them separately.
     List<String> terminals = List.of(System.getProperty("swarmsim.terminals", "").split(","));
     return new CliContext(
         new TreeMap<>(System.getenv()),

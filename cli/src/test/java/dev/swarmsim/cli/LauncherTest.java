@@ -35,9 +35,9 @@ class LauncherTest {
 
   @Test
   void newestJdkIsChosen() throws Exception {
-    tree.jdk("a", "21.0.4");
-    Path newest = tree.jdk("b with a space", "25");
-    tree.jdk("c", "23.0.1");
+    tree.jdk("a", "25.0.1");
+    Path newest = tree.jdk("b with a space", "27");
+    tree.jdk("c", "26.0.1");
     tree.jdk("d", "1.8.0_402");
 
     assertEquals(newest, chosen());
@@ -51,7 +51,7 @@ class LauncherTest {
   @Test
   void javaHomeComesFirst() throws Exception {
     tree.jdk("newer", "26");
-    Path expected = tree.jdk("../wanted", "21").normalize();
+    Path expected = tree.jdk("../wanted", "25").normalize();
     tree.set("JAVA_HOME", expected);
 
     assertEquals(expected, chosen());
@@ -60,15 +60,15 @@ class LauncherTest {
   @Test
   void outdatedJavaHomeIsSkipped() throws Exception {
     Path fit = tree.jdk("fit", "25");
-    tree.set("JAVA_HOME", tree.jdk("../old", "17.0.15").normalize());
+    tree.set("JAVA_HOME", tree.jdk("../old", "24.0.2").normalize());
 
     assertEquals(fit, chosen());
   }
 
   @Test
   void runtimeWithoutACompilerIsSkipped() throws Exception {
-    Path fit = tree.jdk("fit", "21");
-    Path runtime = tree.jdk("runtime", "25");
+    Path fit = tree.jdk("fit", "25");
+    Path runtime = tree.jdk("runtime", "26");
     Files.delete(runtime.resolve("bin/javac"));
 
     assertEquals(fit, chosen());
@@ -77,7 +77,7 @@ class LauncherTest {
   @Test
   void jdkOnThePathPrecedesSearchedDirectories() throws Exception {
     tree.jdk("newer", "26");
-    Path onPath = tree.jdk("../on-path", "21").normalize();
+    Path onPath = tree.jdk("../on-path", "25").normalize();
     Files.createSymbolicLink(tree.beside("bin").resolve("java"), onPath.resolve(JAVA));
 
     assertEquals(onPath, chosen());
@@ -91,7 +91,7 @@ class LauncherTest {
     tree.program(
         "mvn",
         """
-        echo 'Apache Maven 3.9.9'
+        echo 'Apache Maven 3.10.3'
         echo "Java version: 25, vendor: Azul Systems, Inc., runtime: ${JAVA_HOME:-%s}"
         """
             .formatted(hidden));
@@ -101,7 +101,7 @@ class LauncherTest {
 
   @Test
   void jdkBehindTheShimOfAVersionManagerIsFound() throws Exception {
-    Path hidden = tree.jdk("../installs/21", "21.0.4").normalize();
+    Path hidden = tree.jdk("../installs/25", "25.0.1").normalize();
     tree.program("java", "echo 'Property settings:\n    java.home = " + hidden + "' >&2");
 
     assertEquals(hidden, chosen());
@@ -130,7 +130,7 @@ class LauncherTest {
 
     assertEquals(69, result.exitCode());
     assertEquals(
-        "swarmsim: needs a JDK of 21 or newer and found none; install one or set JAVA_HOME to it\n",
+        "swarmsim: needs a JDK of 25 or newer and found none; install one or set JAVA_HOME to it\n",
         result.err());
     assertEquals(0, tree.builds());
   }

@@ -118,7 +118,9 @@ class OlderFilesTest {
     for (List<String> command : commands) {
       var result = shell.type(command.toArray(String[]::new));
 
-      assertTrue(result.exitCode() <= ExitCode.CHECK_FAILED, command + result.err());
+      // A run that --until has stopped before its expectations is undecided.
+      boolean stopped = run.endsWith("until") && result.exitCode() == ExitCode.UNDECIDED;
+      assertTrue(result.exitCode() <= ExitCode.CHECK_FAILED || stopped, command + result.err());
       assertTrue(result.err().startsWith(OTHER_VERSION), command + result.err());
       assertTrue(result.err().contains(comparison), result.err());
     }

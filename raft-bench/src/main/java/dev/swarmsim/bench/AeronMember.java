@@ -126,7 +126,7 @@ final class AeronMember implements MeasuredMember {
 
   private static void startArchive(
       TrialSetup setup, String driver, Path directory, String endpoint) {
-    var unused =
+    var _ =
         Archive.launch(
             new Archive.Context()
                 .aeronDirectoryName(driver)
@@ -152,7 +152,7 @@ final class AeronMember implements MeasuredMember {
             .controlRequestChannel(LOCAL_CONTROL)
             .controlResponseChannel(LOCAL_CONTROL)
             .lock(NoOpLock.INSTANCE);
-    var unusedModule =
+    var _ =
         ConsensusModule.launch(
             new ConsensusModule.Context()
                 .aeronDirectoryName(service.driver)
@@ -171,7 +171,7 @@ final class AeronMember implements MeasuredMember {
                 .fileSyncLevel(syncLevel(setup))
                 .idleStrategySupplier(() -> idle(setup))
                 .errorHandler(Throwable::printStackTrace));
-    var unusedContainer =
+    var _ =
         ClusteredServiceContainer.launch(
             new ClusteredServiceContainer.Context()
                 .aeronDirectoryName(service.driver)

@@ -223,7 +223,7 @@ public final class Comparison {
       for (int i = 0; i < groups.size(); i++) {
         GroupTrial group = groups.get(i);
         if (round == 0 || alternate) {
-          var unused = group.measure(load, SETTLE_MILLIS);
+          var _ = group.measure(load, SETTLE_MILLIS);
         }
         rounds.get(i).add(group.measure(load, 1000 * number("seconds")));
         if (round == number("rounds") - 1 || alternate) {

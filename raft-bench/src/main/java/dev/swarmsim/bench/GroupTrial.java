@@ -71,7 +71,7 @@ final class GroupTrial implements AutoCloseable {
               .start());
       // JGroups would begin as three clusters, and take a minute to merge them.
       if (subject == Subject.JGROUPS) {
-        var unused = ask(i, "leads");
+        var _ = ask(i, "leads");
       }
     }
     askAll("applied");
@@ -89,7 +89,7 @@ final class GroupTrial implements AutoCloseable {
   /** Runs a load, which is {@code in-flight} or {@code rate} with a number. */
   Measurement measure(String load, long millis) throws Exception {
     List<String> before = askAll("applied");
-    var unusedLoad = SYSTEM.getCpuLoad();
+    var _ = SYSTEM.getCpuLoad();
     double cpuBefore = cpuSeconds();
     double[] figures =
         Stream.of(ask(leader, load + " " + millis).split(" ", -1))
@@ -135,7 +135,7 @@ final class GroupTrial implements AutoCloseable {
             .toArray(CompletableFuture<?>[]::new);
     long killedNanos = System.nanoTime();
     members.get(leader).destroyForcibly();
-    var unused = inTime(CompletableFuture.anyOf(takeOvers), "take-over");
+    var _ = inTime(CompletableFuture.anyOf(takeOvers), "take-over");
     return (System.nanoTime() - killedNanos) / 1e6;
   }
 

@@ -70,7 +70,7 @@ final class Load {
           perSecond == 0
               ? System.nanoTime()
               : await(startNanos + TimeUnit.SECONDS.toNanos(count) / perSecond);
-      var unused =
+      var _ =
           leader
               .propose(command)
               .whenComplete((result, error) -> {

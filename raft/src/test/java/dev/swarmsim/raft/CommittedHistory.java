@@ -88,7 +88,7 @@ final class CommittedHistory {
     KvMachine machine = new KvMachine(true);
     for (SimClients.Operation read : reads) {
       while (machine.index() < Math.min(read.readIndex(), entries.size())) {
-        var unused = machine.apply(entries.get((int) machine.index()));
+        var _ = machine.apply(entries.get((int) machine.index()));
       }
       if (!machine.read(read.key()).equals(read.value())) {
         throw new Invariants.Broken(

@@ -41,7 +41,7 @@ final class SimGroup {
         profile.fewestVoters + random.nextInt(profile.maxVoters - profile.fewestVoters + 1);
     DurableState initialState = DurableState.founding(Harness.configuration(voters));
     for (int i = 0; i < voters; i++) {
-      var unused = add(initialState);
+      var _ = add(initialState);
     }
     this.clients = new SimClients(this, source.split());
   }

@@ -225,7 +225,7 @@ final class AdviceTrial {
    */
   private Optional<Survey> afterMildRepair() {
     BrokenCluster same = twin.get();
-    Survey unused = Survey.of(same);
+    var _ = Survey.of(same);
     int violations = same.violations;
     MildRepair.apply(same);
     return Optional.of(Survey.of(same)).filter(any -> same.violations == violations);

@@ -129,7 +129,7 @@ final class BrokenCluster {
             ? "docker service create -d --name %s --replicas %d nginx"
             : "kubectl create deployment %s --replicas %d --image nginx";
     var result = start(machine, command.formatted(name, replicas));
-    var unused =
+    var _ =
         result
             .result()
             .thenAccept(end -> {
@@ -154,7 +154,7 @@ final class BrokenCluster {
                 : " && scp %1$s w1:%1$s && rm %1$s".formatted(BACKUP));
     transcript.add(machine + "$ " + line);
     isBackupUseful = storedOn(machine).contains(WEB);
-    var unused = start(machine, line);
+    var _ = start(machine, line);
   }
 
   private void loseMachines() {

@@ -103,7 +103,7 @@ class TestScriptTest {
   @Test
   void brokenBuildFailsAlthoughNoTestHas() throws Exception {
     String output =
-        run(reports("a", PASSED) + "echo '[INFO] BUILD FAILURE\n[ERROR] B.java:3'; exit 1", 1);
+        run(reports("a", PASSED) + "echo '[ERROR] BUILD FAILURE\n[ERROR] B.java:3'; exit 1", 1);
 
     assertTrue(output.endsWith("B.java:3\nThe build FAILED after 1 passed, 0 failed\n"), output);
   }

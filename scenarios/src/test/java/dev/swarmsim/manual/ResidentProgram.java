@@ -81,7 +81,7 @@ final class ResidentProgram implements AutoCloseable {
           Thread.ofPlatform()
               .daemon()
               .start(() -> {
-                boolean unused = messages.hasNext();
+                boolean _ = messages.hasNext();
               });
       var context =
           new CliContext(

@@ -247,7 +247,7 @@ class SchemaTest {
   private static Set<?> withoutTimes(Set<?> keys) {
     var rest = new HashSet<>(keys);
     if (rest.contains("may-fail")) {
-      rest.removeAll(Set.of("at", "when"));
+      rest.removeAll(Set.of("at", "when", "may-be-untested"));
     }
     return rest;
   }

@@ -67,7 +67,7 @@ final class CommitRate {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
     while (System.nanoTime() < end) {
       permits.acquire();
-      var unused =
+      var _ =
           leader
               .propose(COMMAND)
               .whenComplete((result, failure) -> {

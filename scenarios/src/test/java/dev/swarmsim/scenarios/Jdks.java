@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The JDKs of this machine that can run the product: 21 or newer. */
+/** The JDKs of this machine that can run the product: 25 or newer. */
 final class Jdks {
-  private static final int OLDEST = 21;
+  private static final int OLDEST = 25;
   private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
   private static final List<Path> DIRECTORIES =
       List.of(

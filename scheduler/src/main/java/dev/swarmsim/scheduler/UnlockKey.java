@@ -27,7 +27,7 @@ public record UnlockKey(String text) {
       return Optional.empty();
     }
     try {
-      byte[] unused = Base64.getDecoder().decode(text.substring(PREFIX.length()));
+      byte[] _ = Base64.getDecoder().decode(text.substring(PREFIX.length()));
       return Optional.of(new UnlockKey(text));
     } catch (IllegalArgumentException notBase64) {
       return Optional.empty();

@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
@@ -92,7 +91,7 @@ public final class EngineServer implements AutoCloseable {
         options.publishes() && this.world.orchestrator().has(Capability.PUBLISHED_PORTS)
             ? Optional.of(new PublishedPorts(world, nodes, server))
             : Optional.empty();
-    CompletableFuture<?> unused = this.world.enter(this::observeMachines);
+    var _ = this.world.enter(this::observeMachines);
     this.world.watch(this::updateListeners);
   }
 

@@ -108,7 +108,7 @@ class BranchesTest {
   /** Each request takes 10 ms, during which another thread queues the next. */
   private static void requestAgain(
       LiveWorld world, AtomicLong clock, int left, CompletableFuture<Long> end) {
-    CompletableFuture<?> unused =
+    var _ =
         world.enter(stage -> {
           clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(10));
           return left == 0

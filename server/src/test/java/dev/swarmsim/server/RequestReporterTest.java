@@ -14,7 +14,6 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -134,8 +133,7 @@ class RequestReporterTest {
 
   /** Sends a request, and advances time as far as a healthy swarm needs to respond. */
   private void ask(String address, String method, String path, String body) {
-    CompletableFuture<?> unused =
-        world.endpoint(address).handle(new HttpRequest(method, path, Map.of(), Map.of(), body));
+    var _ = world.endpoint(address).handle(new HttpRequest(method, path, Map.of(), Map.of(), body));
     world.cluster().runTo(world.cluster().nowNanos() + TimeUnit.SECONDS.toNanos(3));
   }
 

@@ -124,7 +124,7 @@ class ResumedTerminalTest {
   @Test
   void commandThatKubectlLackedBeforeTheShellStaysRejected() throws Exception {
     record("kubectl create deployment web --image nginx");
-    CompletableFuture<?> unused = send("/kubectl", "autoscale deployment web --max 3");
+    var _ = send("/kubectl", "autoscale deployment web --max 3");
     world.cluster().runFor(Times.SECOND);
     journal.close();
 
@@ -156,7 +156,7 @@ class ResumedTerminalTest {
     journal.close();
     world = open(header(SEED + 1, true), RunSettings.DEFAULT, Journal.NONE);
     for (String line : before) {
-      CompletableFuture<?> unused = send("/shell", line);
+      var _ = send("/shell", line);
       world.cluster().runFor(Times.SECOND / 2);
     }
     RestoreResult result = world.restore(JournalReader.read(file()), Long.MAX_VALUE, () -> false);
@@ -166,7 +166,7 @@ class ResumedTerminalTest {
 
   private void type(String... lines) {
     for (String line : lines) {
-      CompletableFuture<?> unused = send("/shell", line);
+      var _ = send("/shell", line);
       world.cluster().runFor(5 * Times.SECOND);
     }
   }

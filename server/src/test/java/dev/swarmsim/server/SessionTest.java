@@ -23,7 +23,6 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -147,7 +146,7 @@ class SessionTest {
       swarm.pass(40);
       swarm.leaveStream("m1", "/events");
       // The second stream stays open until the program ends.
-      InputStream unused = swarm.openStream("m1", "/events");
+      var _ = swarm.openStream("m1", "/events");
       swarm.get("m1", "/_ping");
     }
 

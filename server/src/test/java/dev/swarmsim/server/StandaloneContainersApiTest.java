@@ -104,7 +104,7 @@ class StandaloneContainersApiTest {
     String attach = "POST /containers/" + id + "/attach?stream=1&stdout=1";
     try (var reading = new Raw(attach, "Connection: Upgrade", "Upgrade: tcp");
         var typing = new Raw(attach + "&stdin=1", "Connection: Upgrade", "Upgrade: tcp")) {
-      var unused = reading.head() + typing.head();
+      var _ = reading.head() + typing.head();
 
       assertEquals(500, swarm.post("n1", "/containers/" + id + "/start", "").statusCode());
 
@@ -121,7 +121,7 @@ class StandaloneContainersApiTest {
             "POST /containers/" + id + "/attach?stream=1&stdin=1&stdout=1&detachKeys=a,ctrl-b",
             "Connection: Upgrade",
             "Upgrade: tcp")) {
-      var unused = attached.head();
+      var _ = attached.head();
 
       attached.send("ab\na\2lost\n");
 
@@ -139,7 +139,7 @@ class StandaloneContainersApiTest {
             "POST /containers/" + id + "/attach?stream=1&stdin=1",
             "Connection: Upgrade",
             "Upgrade: tcp")) {
-      var unused = attached.head();
+      var _ = attached.head();
       attached.closeOutput();
       assertEquals("", attached.rest());
     }

@@ -15,7 +15,7 @@ record CheckedStage(SimStage stage, StageDriver driver, TestRecording recording)
   }
 
   void runTo(long timeNanos) {
-    var unused =
+    var _ =
         checked(() -> {
           stage.runTo(timeNanos);
           return true;

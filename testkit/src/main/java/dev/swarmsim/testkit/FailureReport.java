@@ -107,6 +107,11 @@ final class FailureReport {
         : "it fails in the same way";
   }
 
+  /** Returns the scenario of a failed condition; empty for another failure. */
+  Optional<ScenarioSpec> unmetScenario() {
+    return check instanceof FailedCheck.Unmet ? Optional.of(recorded) : Optional.empty();
+  }
+
   boolean isOwn() {
     return check instanceof FailedCheck.Own;
   }

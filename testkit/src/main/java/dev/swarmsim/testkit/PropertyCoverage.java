@@ -1,5 +1,6 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.run.RunResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,14 +18,15 @@ final class PropertyCoverage {
   private static final List<String> SHOWN =
       List.of("election", Situations.QUORUM_LOST, "node-down", "eviction");
 
-  /** A command that fails this often on a writable cluster, and never succeeds, is mistaken. */
-  private static final int MAX_FAILURES = 20;
-
   private final String name;
   private final Map<String, Integer> triesByWarning = new TreeMap<>();
   private final Map<String, Integer> triesBySituation = new HashMap<>();
   private final Map<String, Integer> percentBySituation = new LinkedHashMap<>();
   private final Map<String, Request> requests = new TreeMap<>();
+
+  /** Why an expectation is untested so far; empty once a try has tested it. */
+  private final Map<String, Optional<String>> expectations = new TreeMap<>();
+
   private int tries;
   private int checkedTries;
   private int triesWithEffect;
@@ -61,6 +63,10 @@ final class PropertyCoverage {
     triesWithEffect +=
         one.clusters().stream().anyMatch(cluster -> cluster.steps().anyFaultHadEffect()) ? 1 : 0;
     if (!discarded) {
+      one.expectations()
+          .forEach((text, why) ->
+              expectations.merge(
+                  text, why, (earlier, later) -> earlier.isEmpty() ? earlier : later));
       checkedTries += one.clusters().isEmpty() ? 0 : 1;
       reached.forEach(situation -> triesBySituation.merge(situation, 1, Integer::sum));
     }
@@ -70,7 +76,7 @@ final class PropertyCoverage {
     playedTimeline = true;
     for (String text :
         played.entry.origin().map(TimelineEntry.Origin::requests).orElse(List.of())) {
-      Request request = requests.computeIfAbsent(text, unused -> new Request());
+      Request request = requests.computeIfAbsent(text, _ -> new Request());
       request.isCommand = played.entry.isCommand();
       request.hadEffect |=
           played.hadEffect() || played.entry.is(TimelineEntry.Role.OPTIONAL_COMMAND);
@@ -126,19 +132,19 @@ final class PropertyCoverage {
       problems.add("the tries are exhausted, and no fault had an effect");
     }
     requests.forEach((text, request) -> {
-      if (!request.hadEffect && request.failures >= MAX_FAILURES) {
+      if (!request.hadEffect && request.isCommand && passed) {
         problems.add(
-            "%s failed in every try, also while the cluster was writable%s\n  If you expect that, write it as a step with may-fail: true"
+            "%s succeeded in no try%s\n  If you expect that, write it as a step with may-fail: true"
                 .formatted(text, request.reason));
       } else if (!request.hadEffect) {
         System.err.printf(
-            "warning: %s: %s %s in any try%s%n",
-            name,
-            text,
-            request.isCommand ? "was not acknowledged" : "had no effect",
-            request.reason);
+            "warning: %s: %s had no effect in any try%s%n", name, text, request.reason);
       }
     });
+    expectations.forEach((text, why) ->
+        why.ifPresent(reason ->
+            problems.add(
+                RunResult.NOT_CHECKED + "no try has tested %s: %s".formatted(text, reason))));
     percentBySituation.forEach((situation, percent) -> {
       if (passed && count(situation) * 100L < (long) percent * checkedTries) {
         problems.add(

@@ -1,6 +1,7 @@
 package dev.swarmsim.testkit;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -20,6 +21,7 @@ final class PropertyTry {
   private final String test;
   private final Runnable discard;
   private final List<SteppedCluster> clusters = new ArrayList<>();
+  private final Map<String, Optional<String>> expectations = new HashMap<>();
   private final Set<String> warnings = new HashSet<>();
   private final Map<String, Integer> percentBySituation = new LinkedHashMap<>();
   private final IdentityHashMap<Throwable, FailureReport> reports = new IdentityHashMap<>();
@@ -81,6 +83,16 @@ final class PropertyTry {
 
   Set<String> warnings() {
     return warnings;
+  }
+
+  /** Notes an expectation that has not failed, and why it was not tested, if so. */
+  void expected(String expectation, Optional<String> whyUntested) {
+    expectations.merge(
+        expectation, whyUntested, (earlier, later) -> earlier.isEmpty() ? earlier : later);
+  }
+
+  Map<String, Optional<String>> expectations() {
+    return expectations;
   }
 
   void require(String situation, int percent) {

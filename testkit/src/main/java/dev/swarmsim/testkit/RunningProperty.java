@@ -32,6 +32,7 @@ final class RunningProperty {
 
   // jqwik shrinks on another thread.
   private volatile Optional<Failure> smallest = Optional.empty();
+  private volatile Optional<FailureCause> cause = Optional.empty();
   private volatile boolean shrinking;
   private volatile boolean ended;
 
@@ -88,6 +89,14 @@ final class RunningProperty {
             result.throwable().flatMap(this::line));
     if (before.isPresent() && !before.get().signature().equals(signature)) {
       return TryExecutionResult.satisfied();
+    }
+    if (before.isPresent()) {
+      if (cause.isEmpty()) {
+        cause = Optional.of(FailureCause.of(before.get().report()));
+      }
+      if (!cause.get().isCauseOf(report)) {
+        return TryExecutionResult.satisfied();
+      }
     }
     List<Long> seeds = current.clusters().stream().map(SteppedCluster::seed).toList();
     smallest = Optional.of(new Failure(new ArrayList<>(parameters), signature, seeds, report));

@@ -77,7 +77,8 @@ public final class ScenarioTests {
    * Runs a scenario and asserts that it holds.
    *
    * @return the result of the run
-   * @throws AssertionError if it does not hold; lists every check that did not pass
+   * @throws AssertionError if it does not hold, or has not tested an expectation; lists every check
+   *     that did not pass
    */
   public static RunResult assertHolds(ScenarioSpec scenario, RunOptions options) {
     RunResult result = ScenarioRun.run(scenario, options.toSettings());
@@ -86,6 +87,17 @@ public final class ScenarioTests {
           report(result, FailureExplainer.explain(scenario, options.toSettings(), result)));
     }
     result.findings().forEach(finding -> System.err.println(result.scenario() + ": " + finding));
+    for (CheckResult check : result.checks()) {
+      if (check.outcome() == CheckResult.Outcome.UNDECIDED && result.failure().isEmpty()) {
+        System.err.println(
+            result.scenario()
+                + ": "
+                + RunResult.NOT_CHECKED
+                + check.name()
+                + ": "
+                + check.detail());
+      }
+    }
     return result;
   }
 

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.cluster.steps.StepContext;
 import dev.swarmsim.simulator.cluster.steps.StepRunner;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Injection;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.testkit.CommandResult.Outcome;
@@ -30,10 +31,14 @@ final class ScheduledStep {
    * Schedules a step.
    *
    * @param number see {@link CommandResult#number}
-   * @param problems receives its failure, or an expectation that is not checked
+   * @param problems receives its check if that fails or is left untested
    */
   ScheduledStep(
-      SimStage stage, Step step, int number, Situations situations, Consumer<String> problems) {
+      SimStage stage,
+      Step step,
+      int number,
+      Situations situations,
+      Consumer<CheckResult> problems) {
     this.stage = stage;
     this.step = step;
     this.number = number;
@@ -62,6 +67,11 @@ final class ScheduledStep {
     return isDone() && result.isEmpty()
         ? Optional.of(ledger.results().getFirst().detail())
         : Optional.empty();
+  }
+
+  /** Returns why the expectations of a step that has ended were not tested. */
+  Optional<String> whyUntested() {
+    return ledger.untested().stream().findFirst().map(one -> one.check().detail());
   }
 
   boolean hadEffect() {
@@ -105,8 +115,14 @@ final class ScheduledStep {
 
     @Override
     public CompletableFuture<Result> run(String machine, String line) {
+      return runWatching(machine, line, _ -> {});
+    }
+
+    @Override
+    public CompletableFuture<Result> runWatching(
+        String machine, String line, Consumer<Result> clients) {
       boolean writable = stage.facts().writable();
-      CompletableFuture<Result> running = client.run(machine, line);
+      CompletableFuture<Result> running = client.runWatching(machine, line, clients);
       boolean immediate = running.isDone();
       return running.thenApply(printed -> {
         Outcome outcome = CommandOutcomes.of(line, printed, immediate);

@@ -251,7 +251,7 @@ public final class ServedCluster implements AutoCloseable {
    * @throws AssertionError if it has no effect
    */
   public ServedCluster inject(String step) {
-    var unused = control("/step", Map.of(), step);
+    var _ = control("/step", Map.of(), step);
     return this;
   }
 
@@ -264,7 +264,7 @@ public final class ServedCluster implements AutoCloseable {
   public ServedCluster heal() {
     for (String step : List.of("{heal: all}", "{resume: all}", "{restart: all}")) {
       // Each is rejected if it has nothing to do.
-      var unused = send("/step", Map.of(), step);
+      var _ = send("/step", Map.of(), step);
     }
     clientFaults.resumeStreams();
     return this;
@@ -293,13 +293,13 @@ public final class ServedCluster implements AutoCloseable {
 
   /** Sets the virtual seconds per real second, from 0 to 10,000. At 0, requests wait. */
   public ServedCluster speed(double factor) {
-    var unused = control("/speed", Map.of("to", List.of(Double.toString(factor))), "");
+    var _ = control("/speed", Map.of("to", List.of(Double.toString(factor))), "");
     return this;
   }
 
   /** Skips virtual time, up to 24 hours. Clients get no real time to react meanwhile. */
   public ServedCluster runFor(Duration time) {
-    var unused = control("/skip", Map.of("for", List.of(Durations.format(time.toNanos()))), "");
+    var _ = control("/skip", Map.of("for", List.of(Durations.format(time.toNanos()))), "");
     return this;
   }
 
@@ -323,23 +323,41 @@ public final class ServedCluster implements AutoCloseable {
   }
 
   /**
-   * Asserts that a condition is true after a time limit, and stays true for a further minute. Use
-   * it to test a recovery: {@link #eventually} also passes before a fault has had its effect.
+   * Asserts that a condition is true after a time limit, and stays true for a further minute and
+   * until the cluster has reacted. Use it to test a recovery: {@link #eventually} also passes
+   * before a fault has had its effect.
    */
   public ServedCluster settles(Duration within, String condition) {
-    return settles(within, Duration.ofNanos(Claim.STAYS_NANOS), condition);
+    return settles(within, Optional.empty(), condition);
   }
 
   /** Like {@link #settles(Duration, String)}, with the time for which it must stay true. */
   public ServedCluster settles(Duration within, Duration stays, String condition) {
+    return settles(within, Optional.of(stays), condition);
+  }
+
+  private ServedCluster settles(Duration within, Optional<Duration> stays, String condition) {
     Condition that = driver.read(condition);
-    ClaimWatch watch =
-        onStage(stage -> start(stage, driver.settling(stage, within, stays, condition)));
-    skipUntilDecided(that, watch, StageDriver.AFTER_DEADLINE);
+    Map.Entry<Settling, ClaimWatch> started =
+        onStage(stage -> {
+          Claim claim = driver.settling(stage, within, stays, condition);
+          var settling = new Settling(stage, claim);
+          return Map.entry(settling, settling.endAfter(driver.watch(stage, claim)));
+        });
+    skipUntilDecided(that, started.getValue(), StageDriver.AFTER_DEADLINE);
     return onStage(stage -> {
-      driver.requireNames(stage, that);
+      driver.requireTested(stage, that.text(), started.getKey().shortfall());
       return this;
     });
+  }
+
+  /**
+   * Runs expectations that may go untested, such as one about a workload that must never exist.
+   * They then only warn.
+   */
+  public ServedCluster mayBeUntested(Runnable expectations) {
+    driver.mayBeUntested(expectations);
+    return this;
   }
 
   private ClaimWatch start(SimStage stage, Claim claim) {
@@ -348,7 +366,6 @@ public final class ServedCluster implements AutoCloseable {
       watch.end();
     } else {
       Instants instants = stage.cluster().infrastructure().queue().instants();
-      instants.atEndOf(claim.deadlineNanos(), watch::deadline);
       instants.atEndOf(claim.toNanos(), watch::end);
     }
     return watch;
@@ -367,7 +384,7 @@ public final class ServedCluster implements AutoCloseable {
   public ServedCluster await(Duration within, String condition) {
     Condition that = driver.read(condition);
     ClaimWatch watch = onStage(stage -> ClaimWatch.until(stage.cluster(), that));
-    var unused = poll(within, () -> onStage(stage -> watch.isDecided()));
+    var _ = poll(within, () -> onStage(stage -> watch.isDecided()));
     return requireHeld(that, watch, "");
   }
 

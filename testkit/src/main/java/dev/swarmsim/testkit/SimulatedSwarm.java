@@ -4,7 +4,6 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.time.Duration;
@@ -212,16 +211,27 @@ public final class SimulatedSwarm {
   }
 
   /**
-   * Asserts that a condition is true after a time limit, and stays true for a further minute. Use
-   * it to test a recovery: {@link #eventually} also passes before a fault has had its effect.
+   * Asserts that a condition is true after a time limit, and stays true for a further minute and
+   * until the cluster has reacted. Use it to test a recovery: {@link #eventually} also passes
+   * before a fault has had its effect.
    */
   public SimulatedSwarm settles(Duration within, String condition) {
-    return settles(within, Duration.ofNanos(Claim.STAYS_NANOS), condition);
+    driver.settles(within, Optional.empty(), condition);
+    return this;
   }
 
   /** Like {@link #settles(Duration, String)}, with the time for which it must stay true. */
   public SimulatedSwarm settles(Duration within, Duration stays, String condition) {
-    driver.settles(within, stays, condition);
+    driver.settles(within, Optional.of(stays), condition);
+    return this;
+  }
+
+  /**
+   * Runs expectations that may go untested, such as one about a workload that must never exist.
+   * They then only warn.
+   */
+  public SimulatedSwarm mayBeUntested(Runnable expectations) {
+    driver.mayBeUntested(expectations);
     return this;
   }
 

@@ -46,6 +46,8 @@ final class StageDriver {
   /** A served cluster logs on its own thread. */
   private volatile Optional<String> lateFailure = Optional.empty();
 
+  private volatile boolean optional;
+
   StageDriver(ScenarioSpec scenario, RunOptions options, long beganNanos) {
     this.beganNanos = beganNanos;
     this.seed = options.seed().orElse(scenario.seed());
@@ -105,16 +107,53 @@ final class StageDriver {
   /** Evaluates a condition, and warns if it names a workload that has never existed. */
   boolean holds(Stage stage, String condition) {
     Condition that = read(condition);
-    missingName(that).ifPresent(this::warn);
+    missingName(that).ifPresent(why -> warn(that.text() + ": " + why));
     return that.holds(stage.facts());
   }
 
-  /** Ends a watch, and fails unless its claim has held. */
+  /** Ends a watch, and fails unless its claim has been tested and has held. */
   void requireHeld(Stage stage, Condition that, ClaimWatch watch, String when) {
     CheckResult result = watch.end();
-    missingName(that).ifPresent(this::warn);
     if (result.outcome() != CheckResult.Outcome.HELD) {
-      throw failure(stage, "condition not met" + when + ": " + result.detail());
+      throw failure(stage, unmet(that, result, when));
+    }
+    requireTested(stage, that.text(), missingName(that));
+  }
+
+  String unmet(Condition that, CheckResult result, String when) {
+    return "condition not met"
+        + when
+        + ": "
+        + result.detail()
+        + missingName(that).map(why -> "; " + why).orElse("");
+  }
+
+  /**
+   * Fails for an expectation that was not tested. In a property another try may test it, so the
+   * property decides at its end.
+   */
+  void requireTested(Stage stage, String expectation, Optional<String> whyNot) {
+    Optional<PropertyTry> property = PropertyTry.current();
+    if (optional) {
+      whyNot.ifPresent(why -> warn(RunResult.NOT_CHECKED + expectation + ": " + why));
+    } else if (property.isPresent()) {
+      property.get().expected(expectation, whyNot);
+    } else if (whyNot.isPresent()) {
+      throw failure(
+          stage,
+          "%s%s: %s. If that may happen, wrap the call in mayBeUntested"
+              .formatted(RunResult.NOT_CHECKED, expectation, whyNot.get()));
+    }
+  }
+
+  /** Runs expectations that only warn if they were not tested. */
+  void mayBeUntested(Runnable expectations) {
+    boolean before = optional;
+    optional = true;
+    try {
+      expectations.run();
+    } finally {
+      optional = before;
     }
   }
 
@@ -123,8 +162,11 @@ final class StageDriver {
     return new ClaimWatch(stage.cluster(), claim, result -> {});
   }
 
-  Claim settling(Stage stage, Duration within, Duration stays, String condition) {
-    if (!within.isPositive() || stays.isNegative()) {
+  /**
+   * @param stays empty for an open span, which {@link Settling} ends
+   */
+  Claim settling(Stage stage, Duration within, Optional<Duration> stays, String condition) {
+    if (!within.isPositive() || stays.filter(Duration::isNegative).isPresent()) {
       throw new IllegalArgumentException(
           "settles needs a positive time limit, and a time to stay true that is not negative");
     }
@@ -133,7 +175,7 @@ final class StageDriver {
         Claim.Form.SETTLES,
         stage.nowNanos(),
         deadline,
-        deadline + stays.toNanos(),
+        stays.map(time -> deadline + time.toNanos()).orElse(Long.MAX_VALUE),
         read(condition),
         0);
   }
@@ -141,14 +183,7 @@ final class StageDriver {
   /** Describes a workload, port or state of a condition that has never existed, if any. */
   Optional<String> missingName(Condition that) {
     names.watch(that);
-    return names.describeMissing(that);
-  }
-
-  void requireNames(Stage stage, Condition that) {
-    Optional<String> missing = missingName(that);
-    if (missing.isPresent()) {
-      throw failure(stage, RunResult.NOT_CHECKED + missing.get());
-    }
+    return names.missingIn(that);
   }
 
   Condition read(String condition) {

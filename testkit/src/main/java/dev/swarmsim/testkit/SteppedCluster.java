@@ -8,7 +8,6 @@ import dev.swarmsim.simulator.cluster.steps.StepVerdict;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Claim;
@@ -28,6 +27,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Runs and records a test's commands, faults and expectations, on either orchestrator. */
@@ -57,6 +57,13 @@ final class SteppedCluster {
 
   /** Failures of these, which wait for the end of their event. */
   private final Deque<FailedCheck.OfStep> failed = new ArrayDeque<>();
+
+  /** The latest required fault that has missed its target. */
+  private Optional<Miss> miss = Optional.empty();
+
+  private Optional<ScheduledStep> latestFault = Optional.empty();
+
+  private record Miss(long timeNanos, String why) {}
 
   private SteppedCluster(ScenarioSpec scenario, RunOptions options) {
     this.driver = new StageDriver(scenario, options, 0);
@@ -183,7 +190,10 @@ final class SteppedCluster {
   /** Ends a try of a property that has passed so far. */
   void endTry() {
     finishSteps();
-    situations.conditions().forEach(that -> driver.missingName(that).ifPresent(driver::warn));
+    situations
+        .conditions()
+        .forEach(that ->
+            driver.missingName(that).ifPresent(why -> driver.warn(that.text() + ": " + why)));
   }
 
   // ---- Single steps
@@ -196,12 +206,19 @@ final class SteppedCluster {
     ScheduledStep scheduled = steps.schedule(step, problem -> stepFailed(index, problem));
     test.runTo(stage.nowNanos());
     if (step.action() instanceof Fault) {
+      if (!step.mayFail() && !FaultCatalogue.has(step.action(), FaultKind.Trait.RECOVERY)) {
+        latestFault = Optional.of(scheduled);
+      }
       scheduled
           .skipReason()
           .filter(reason -> !step.mayFail())
           .ifPresent(reason -> missed(step.action(), reason));
     } else if (StepVerdict.expectsOutput(step) || !(step.action() instanceof Action.Command)) {
       finish(index, scheduled);
+      if (StepVerdict.expectsOutput(step)) {
+        driver.requireTested(
+            stage, Passwords.hide(step.action().toString()), scheduled.whyUntested());
+      }
     } else if (!step.mayFail()) {
       // A JUnit test may end with this call, and then nothing would see a later failure.
       test.runUntil(stage.nowNanos() + StageCommands.STARTS_NANOS, scheduled::isDone);
@@ -220,15 +237,15 @@ final class SteppedCluster {
       throw driver.failure(stage, fault + ": " + reason);
     } else if (!FaultCatalogue.has(fault, FaultKind.Trait.RECOVERY)) {
       player.warnOfSkip(reason);
+      miss =
+          Optional.of(
+              new Miss(stage.nowNanos(), "\"%s\" did not happen: %s".formatted(fault, reason)));
     }
   }
 
-  private void stepFailed(int index, String problem) {
-    FailedCheck.OfStep failure = recording.failureOf(index, problem);
-    if (problem.startsWith(RunResult.NOT_CHECKED)) {
-      driver.warn(failure.text());
-    } else {
-      failed.add(failure);
+  private void stepFailed(int index, CheckResult problem) {
+    if (problem.outcome() == CheckResult.Outcome.BROKEN) {
+      failed.add(recording.failureOf(index, problem.detail()));
     }
   }
 
@@ -260,11 +277,21 @@ final class SteppedCluster {
         " within " + Durations.format(within.toNanos()));
   }
 
-  void settles(Duration within, Duration stays, String condition) {
+  void settles(Duration within, Optional<Duration> stays, String condition) {
     Claim claim = driver.settling(stage, within, stays, condition);
-    CheckResult result = judge(claim);
-    driver.requireNames(stage, claim.that());
-    requireHeld(claim, result, StageDriver.AFTER_DEADLINE);
+    var settling = new Settling(stage, claim);
+    ClaimWatch watch = driver.watch(stage, claim);
+    test.runUntil(claim.deadlineNanos(), watch::isDecided);
+    watch.deadline();
+    while (!watch.isDecided() && settling.endNanos() > stage.nowNanos()) {
+      test.runUntil(settling.endNanos(), watch::isDecided);
+    }
+    requireHeld(claim, watch.end(), StageDriver.AFTER_DEADLINE);
+    driver.requireTested(stage, claim.that().text(), whyUntested(claim).or(settling::shortfall));
+  }
+
+  void mayBeUntested(Runnable expectations) {
+    driver.mayBeUntested(expectations);
   }
 
   void always(Duration time, String condition) {
@@ -288,26 +315,48 @@ final class SteppedCluster {
     Condition that = driver.read(condition);
     long fromNanos = stage.nowNanos();
     Claim before = Claim.at(fromNanos, that, 0);
-    CheckResult first = judge(before);
-    if (first.outcome() != CheckResult.Outcome.HELD) {
-      driver.requireNames(stage, that);
-    }
-    requireHeld(before, first, " before the first fault (wait for it with eventually)");
+    requireHeld(before, judge(before), " before the first fault (wait for it with eventually)");
     long plannedNanos = player.nextSecondNanos() + timeline.length().plus(after).toNanos();
     ClaimWatch watch = driver.watch(stage, Claim.always(fromNanos, Long.MAX_VALUE, that));
     List<TestSteps.Played> faults = player.play(timeline, watch::isDecided);
     test.runUntil(stage.nowNanos() + after.toNanos(), watch::isDecided);
     Claim claim = Claim.always(fromNanos, Math.max(plannedNanos, player.nextSecondNanos()), that);
-    CheckResult result = watch.end();
-    driver.requireNames(stage, that);
-    requireHeld(claim, result, "");
+    requireHeld(claim, watch.end(), "");
     player.requireEvidence(faults);
+    driver.requireTested(stage, that.text(), driver.missingName(that));
   }
 
   private void require(Claim claim, String when) {
-    CheckResult result = judge(claim);
-    driver.missingName(claim.that()).ifPresent(driver::warn);
-    requireHeld(claim, result, when);
+    requireHeld(claim, judge(claim), when);
+    driver.requireTested(stage, claim.that().text(), whyUntested(claim));
+  }
+
+  private Optional<String> whyUntested(Claim claim) {
+    Optional<Miss> relevant =
+        miss.filter(one -> one.timeNanos() == claim.fromNanos() || !steps.anyFaultHadEffect());
+    return driver
+        .missingName(claim.that())
+        .or(() -> relevant.map(Miss::why))
+        .or(() -> unreachedFault(claim));
+  }
+
+  /** A fault that nothing has met may be what the test is about, unless it has not even struck. */
+  private Optional<String> unreachedFault(Claim claim) {
+    Optional<Step> idle = latestFault.filter(fault -> !fault.hadEffect()).map(ScheduledStep::step);
+    if (idle.isEmpty()) {
+      return Optional.empty();
+    }
+    Step fault = idle.get();
+    String text = "\"" + fault.action() + "\" has had no effect";
+    boolean timePassed = fault.atNanos() < stage.nowNanos();
+    if (FaultCatalogue.has(fault.action(), FaultKind.Trait.DEFERRED)) {
+      // An "expect" at the time of the injection checks the state before the fault.
+      return timePassed || claim.form() != Claim.Form.AT ? Optional.of(text) : Optional.empty();
+    }
+    if (timePassed && (fault.atNanos() == claim.fromNanos() || !steps.anyFaultHadEffect())) {
+      driver.warn(text);
+    }
+    return Optional.empty();
   }
 
   /** Advances time until a claim is decided. */
@@ -362,7 +411,7 @@ final class SteppedCluster {
       case UNDECIDED -> throw test.untested(result.detail());
       case BROKEN ->
           throw test.failure(
-              "condition not met" + when + ": " + result.detail(),
+              driver.unmet(claim.that(), result, when),
               new FailedCheck.Unmet(claim, result.detail()));
     }
   }

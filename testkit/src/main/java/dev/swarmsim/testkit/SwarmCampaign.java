@@ -2,16 +2,19 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.campaign.Campaign;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
-import dev.swarmsim.simulator.campaign.JudgedRun;
+import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.StopRules;
+import dev.swarmsim.simulator.campaign.TestedRun;
+import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.check.CustomCheck;
 import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeedRange;
@@ -73,26 +76,31 @@ public final class SwarmCampaign {
   /** Runs all seeds, and returns the verdicts and the failures by kind. */
   public CampaignTotals run() {
     var totals = new CampaignTotals();
-    runUntil(Long.MAX_VALUE, totals::addJudged);
+    runUntil(Long.MAX_VALUE, totals::addTested);
     return totals;
   }
 
   /**
    * Runs until a seed fails.
    *
-   * @throws AssertionError with the lowest failing seed and its shrunk scenario
+   * @throws AssertionError with the lowest failing seed and its shrunk scenario, or if no run has
+   *     tested an expectation or succeeded with a listed command
    */
   public void assertHolds() {
     var failed = new TreeMap<Long, RunRecord>();
+    var totals = new CampaignTotals();
     runUntil(
         1,
         run -> {
+          totals.addTested(run);
           if (run.result().verdict() != RunRecord.Verdict.HELD) {
             failed.put(run.result().seed(), run.result());
           }
         });
     if (!failed.isEmpty()) {
       throw new AssertionError(report(failed.firstEntry().getValue()));
+    } else if (!totals.untested().isEmpty()) {
+      throw new AssertionError(RunResult.NOT_CHECKED + String.join("\n", totals.untested()));
     }
   }
 
@@ -107,6 +115,7 @@ public final class SwarmCampaign {
       return new Shrinker(
               new WorldTrial(ScenarioRun::run, options.toSettings()),
               from -> ResolvedScenarios.of(from, ScenarioRun::run, options.toSettings()),
+              (from, stopped) -> FailureExplainer.keptSteps(from, options.toSettings(), stopped),
               Orchestrators.parser(),
               new OrderedExecutor(threads, jobs, deadline),
               progress -> {})
@@ -128,7 +137,7 @@ public final class SwarmCampaign {
             .orElse("");
   }
 
-  private void runUntil(long failures, Consumer<JudgedRun> results) {
+  private void runUntil(long failures, Consumer<TestedRun> results) {
     // Stopping the pool after an interrupt, such as a test's timeout, interrupts its threads.
     var rules =
         new StopRules(Long.MAX_VALUE, failures, () -> Thread.currentThread().isInterrupted());
@@ -152,11 +161,14 @@ public final class SwarmCampaign {
 
   /** Like {@link #of(ScenarioSpec)}. */
   public static SwarmCampaign of(Scenario scenario) {
-    return of(scenario.toSpec());
+    return of(scenario, RunOptions.DEFAULT);
   }
 
   /** Like {@link #of(ScenarioSpec, RunOptions)}. */
   public static SwarmCampaign of(Scenario scenario, RunOptions options) {
-    return of(scenario.toSpec(), options);
+    // The released record cannot say that the built-in campaign may leave something untested.
+    boolean builtIn =
+        scenario.name().equals(DefaultCampaign.NAME) && scenario.equals(DefaultCampaign.scenario());
+    return of(builtIn ? DefaultCampaign.spec() : scenario.toSpec(), options);
   }
 }

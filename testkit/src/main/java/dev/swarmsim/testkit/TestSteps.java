@@ -1,6 +1,7 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
@@ -46,6 +47,8 @@ final class TestSteps {
     this.stage = stage;
     this.recording = recording;
     this.situations = situations;
+    // A later step may test that an object is gone.
+    stage.cluster().trackObjects();
   }
 
   /** The id seeds the choice of a random target. */
@@ -59,7 +62,7 @@ final class TestSteps {
   }
 
   /** Schedules a single step; see {@link ScheduledStep}. */
-  ScheduledStep schedule(Step step, Consumer<String> problems) {
+  ScheduledStep schedule(Step step, Consumer<CheckResult> problems) {
     ScheduledStep scheduled = start(step, 0, problems);
     if (step.action() instanceof Action.Command && step.mayFail()) {
       commands.add(scheduled);
@@ -141,7 +144,7 @@ final class TestSteps {
     one.step = Optional.of(scheduled);
   }
 
-  private ScheduledStep start(Step step, int number, Consumer<String> problems) {
+  private ScheduledStep start(Step step, int number, Consumer<CheckResult> problems) {
     Step renamed = stage.renamed(step);
     recording.add(renamed);
     return new ScheduledStep(stage, renamed, number, situations, problems);

@@ -98,7 +98,7 @@ public final class Timelines implements Arbitrary<FaultTimeline> {
    */
   public Timelines moments(String... moments) {
     for (String moment : moments) {
-      var unused = Situations.condition(moment, plan.cluster);
+      var _ = Situations.condition(moment, plan.cluster);
     }
     return with(copy -> copy.moments = Optional.of(List.of(moments)));
   }

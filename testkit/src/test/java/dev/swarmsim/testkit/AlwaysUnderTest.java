@@ -8,6 +8,7 @@ import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.LinkFault;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class AlwaysUnderTest {
   private final SimulatedSwarm swarm = SimulatedSwarm.of(3, 1).start();
@@ -121,10 +123,43 @@ class AlwaysUnderTest {
   }
 
   @Test
-  void otherFormsWarnOfANameThatNeverExisted() {
-    assertContains("\"a\"", warnings(() -> swarm.always(ofSeconds(1), "running(a) == 0")));
-    assertContains("\"b\"", warnings(() -> swarm.eventually(ofSeconds(1), "running(b) == 0")));
-    assertContains("\"c\"", warnings(() -> swarm.expect("running(c) == 0")));
+  void otherFormsFailForANameThatNeverExisted() {
+    assertUntested("\"a\"", () -> swarm.always(ofSeconds(1), "running(a) == 0"));
+    assertUntested("\"b\"", () -> swarm.eventually(ofSeconds(1), "running(b) == 0"));
+    assertUntested("\"c\"", () -> swarm.expect("running(c) == 0"));
+    assertContains(
+        "\"d\"", warnings(() -> swarm.mayBeUntested(() -> swarm.expect("running(d) == 0"))));
+  }
+
+  @Test
+  void expectationAfterAFaultThatMissedFails() {
+    assertUntested(
+        "did not happen", () -> swarm.inject("{die: wbe}").settles(ofSeconds(5), "writable"));
+  }
+
+  @Test
+  void expectationAfterACrashPointThatWasNotReachedFails() {
+    swarm.inject("{crash-at: m1, point: before-sync, nth: 5000}").runFor(ofSeconds(5));
+
+    assertUntested("has had no effect", () -> swarm.expect("writable"));
+    swarm.inject("{kill: w1, for: 1s}").runFor(ofSeconds(5));
+    swarm.inject("{crash-at: m1, point: before-sync, nth: 6000}").expect("writable");
+    assertUntested("has had no effect", () -> swarm.eventually(ofSeconds(5), "writable"));
+    assertUntested("has had no effect", () -> swarm.always(ofSeconds(5), "writable"));
+    assertUntested("has had no effect", () -> swarm.expect("writable"));
+  }
+
+  @Test
+  void expectationAfterAHarmlessFaultWarns() {
+    swarm.inject("{nfs: down}").runFor(ofSeconds(5));
+
+    assertContains("has had no effect", warnings(() -> swarm.expect("writable")));
+  }
+
+  private static void assertUntested(String why, Executable test) {
+    String message = assertThrows(AssertionError.class, test).getMessage();
+    assertContains("not checked: ", message);
+    assertContains(why, message);
   }
 
   @Test
@@ -137,13 +172,13 @@ class AlwaysUnderTest {
 
   @Test
   @Tag("slow")
-  void servedClusterWarnsOnlyOfANameThatNeverExisted() {
+  void servedClusterFailsOnlyForANameThatNeverExisted() {
     try (ServedCluster served = SimulatedSwarm.of(1, 0).serve()) {
       served.docker("service create --detach --name web nginx");
 
       assertEquals("", warnings(() -> served.eventually(ofSeconds(60), "running(web) == 1")));
-      assertContains("\"a\"", warnings(() -> served.expect("running(a) == 0")));
-      assertContains("\"b\"", warnings(() -> served.await(ofSeconds(60), "running(b) == 0")));
+      assertUntested("\"a\"", () -> served.expect("running(a) == 0"));
+      assertUntested("\"b\"", () -> served.await(ofSeconds(60), "running(b) == 0"));
     }
   }
 

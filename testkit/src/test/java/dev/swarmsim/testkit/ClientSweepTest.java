@@ -116,6 +116,15 @@ class ClientSweepTest {
   }
 
   @Test
+  void expectationAboutAWorkloadThatNeverExistsIsUndecided() {
+    assertReports(
+        "there never was a service \"web\"",
+        ", steps: [{at: 0s, docker: network create web}], expect: {never: [{that: running(web) >"
+            + " 3}]}",
+        cluster -> createConfig(cluster, "a"));
+  }
+
+  @Test
   void unrepeatableClientIsUndecided() {
     var calls = new AtomicInteger();
     assertReports(

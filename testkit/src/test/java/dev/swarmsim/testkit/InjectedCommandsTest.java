@@ -32,6 +32,22 @@ class InjectedCommandsTest {
     assertReproduces(message(() -> SimulatedSwarm.of(1, 0).start().inject(step)));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{docker: service ls, lacks: wbe}",
+        "{docker: service ls -f label=tier, lacks: web}",
+        "{shell: docker servce ls | sort, lacks: web}"
+      })
+  void listThatCouldNeverHaveHadTheTextFailsTheTest(String step) {
+    SimulatedSwarm swarm = SimulatedSwarm.of(1, 0).start();
+    swarm.inject(CREATE.formatted("")).runFor(ofSeconds(5));
+    swarm.inject("{docker: service rm web}").runFor(ofSeconds(5));
+    swarm.inject("{docker: service ls -f name=web, lacks: web}");
+
+    assertContains("not checked", message(() -> swarm.inject(step)));
+  }
+
   @Test
   void commandThatFailsLaterFailsTheTestThen() {
     SimulatedSwarm swarm = SimulatedSwarm.of(3, 1).start().inject("{crash: [m2, m3]}");

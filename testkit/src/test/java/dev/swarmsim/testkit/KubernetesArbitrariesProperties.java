@@ -114,7 +114,7 @@ class KubernetesArbitrariesProperties {
     var first = new HashMap<MemberId, DurableState>();
     MemberFactory forgetful =
         (id, config, durable, random, now) ->
-            new RaftNode(id, config, first.computeIfAbsent(id, unused -> durable), random, now);
+            new RaftNode(id, config, first.computeIfAbsent(id, _ -> durable), random, now);
     SimulatedKubernetes cluster =
         SimulatedKubernetes.of(3, 1).options(RunOptions.DEFAULT.withMembers(forgetful)).start();
     try {

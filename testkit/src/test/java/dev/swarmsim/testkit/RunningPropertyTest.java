@@ -7,10 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import java.util.ArrayList;
 import java.util.List;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
@@ -86,6 +90,27 @@ class RunningPropertyTest {
         "the moment \"rollback\" had no effect in any try", run("scalesAMistypedService").text());
   }
 
+  @Test
+  void expectationMustBeTestedInSomeTry() {
+    assertTrue(run("createsItsServiceSometimes").passed());
+    assertContains(
+        "no try has tested running(web) <= 3", run("neverCreatesItsService").error().getMessage());
+  }
+
+  @Test
+  void lostQuorumDoesNotShrinkToTheLossOfTheOnlyManager() {
+    assertEquals(2, shrunkCluster("losesTwoManagers").managers().count());
+  }
+
+  @Test
+  void shrinkingKeepsTheNeedForACommand() {
+    assertEquals(3, shrunkCluster("drainsAWorker").workers().count());
+  }
+
+  private static ClusterLayout shrunkCluster(String property) {
+    return ScenarioTests.readSpec(Failures.file(run(property).text())).cluster();
+  }
+
   private static PropertyRun run(String name) {
     return PropertyRun.of(Subjects.class, name, 1, ShrinkingMode.FULL);
   }
@@ -94,6 +119,7 @@ class RunningPropertyTest {
   @PropertyDefaults(tries = 15)
   static class Subjects {
     private final List<Long> seeds = new ArrayList<>();
+    private boolean hadThree;
 
     @Provide
     Timelines crashes() {
@@ -110,6 +136,47 @@ class RunningPropertyTest {
           .maxCommands(20)
           .commands("service scale wbe=1")
           .moments("rollback");
+    }
+
+    @Provide
+    Arbitrary<Integer> sizes() {
+      return Arbitraries.integers().between(1, 3).withoutEdgeCases();
+    }
+
+    @Property
+    void createsItsServiceSometimes(@ForAll boolean creates) {
+      SimulatedSwarm swarm = SimulatedSwarm.of(1, 0).start();
+      swarm.docker("service create --name " + (creates ? "web" : "db") + " nginx");
+      swarm.expect("running(web) <= 3");
+    }
+
+    @Property
+    void neverCreatesItsService(@ForAll boolean unused) {
+      createsItsServiceSometimes(false);
+    }
+
+    @Property(generation = GenerationMode.RANDOMIZED)
+    void losesTwoManagers(@ForAll("sizes") int managers) {
+      Assume.that(startsWithThree(managers));
+      SimulatedSwarm swarm = SimulatedSwarm.of(managers, 0).start();
+      swarm.inject(managers == 1 ? "{crash: m1}" : "{crash: [m1, m2]}").expect("writable");
+    }
+
+    @Property(generation = GenerationMode.RANDOMIZED)
+    void drainsAWorker(@ForAll("sizes") int workers) {
+      Assume.that(startsWithThree(workers));
+      SimulatedSwarm swarm = SimulatedSwarm.of(1, workers).start();
+      swarm.docker(
+          "service create -d --name web --replicas 3 --constraint node.role==worker"
+              + " --replicas-max-per-node 1 nginx");
+      swarm.runFor(ofSeconds(10)).docker("node update --availability drain w1");
+      swarm.runFor(ofSeconds(30)).expect("running(web) == 3");
+    }
+
+    /** Lets the first failure have the size 3, and its smaller variants any size. */
+    private boolean startsWithThree(int size) {
+      hadThree |= size == 3;
+      return hadThree;
     }
 
     @Property

@@ -20,6 +20,17 @@ class SimulatedKubernetesTest {
   }
 
   @Test
+  void settlesLastsUntilThePodsOfAnIsolatedWorkerAreEvicted() {
+    SimulatedKubernetes cluster = deployed(1).inject("{isolate: w1}");
+
+    AssertionError failure =
+        assertThrows(
+            AssertionError.class,
+            () -> cluster.settles(Duration.ofMinutes(1), "running(web) == 6"));
+    assertTrue(failure.getMessage().contains("running(web) is 7"), failure.getMessage());
+  }
+
+  @Test
   void podsOfALostWorkerAreMissingForFiveMinutes() {
     deployed(1)
         .inject("{crash: w1}")

@@ -30,7 +30,7 @@ public final class ReflectedMembers implements ReflectionPolicy {
         members.add(method);
       }
     }
-    return members;
+    return List.copyOf(members);
   }
 
   private static List<IntrospectMember> annotated(IntrospectClass<?> type) {

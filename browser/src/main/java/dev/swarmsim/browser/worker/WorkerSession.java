@@ -59,7 +59,7 @@ public final class WorkerSession {
    * @param responded receives the status and the body
    */
   public void request(String json, BiConsumer<Integer, String> responded) {
-    CompletableFuture<?> unused =
+    var _ =
         CompletableFuture.completedFuture(json)
             .thenCompose(text -> routes.handle(parse(text)))
             .exceptionally(SimulationControlApi::errorResponse)

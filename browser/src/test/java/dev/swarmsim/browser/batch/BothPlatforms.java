@@ -26,7 +26,7 @@ final class BothPlatforms implements AutoCloseable {
   static final Path RESOURCES =
       Path.of("src/test/resources/dev/swarmsim/browser/batch").toAbsolutePath();
 
-  private static final Path MODULE = Path.of("target/js/simulator.js");
+  private static final Path MODULE = Path.of("target/js/simulator.js").toAbsolutePath();
   private static final int MAX_REPORTED = 5;
   private static final int CONTEXT_LENGTH = 120;
 
@@ -34,11 +34,9 @@ final class BothPlatforms implements AutoCloseable {
   private final Process node;
   private final List<String> differences = new ArrayList<>();
 
-  BothPlatforms(Path directory) throws IOException {
-    // Node.js 20 recognizes a module by its extension.
-    Path module = Files.copy(MODULE, directory.resolve("simulator.mjs"));
+  BothPlatforms() throws IOException {
     node =
-        new ProcessBuilder("node", RESOURCES.resolve("batch.mjs").toString(), module.toString())
+        new ProcessBuilder("node", RESOURCES.resolve("batch.mjs").toString(), MODULE.toString())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
   }

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,8 +35,8 @@ class RoutesSameAsJvmTest {
   private int branch = 1;
 
   @BeforeAll
-  static void start(@TempDir Path directory) throws IOException {
-    both = new BothPlatforms(directory);
+  static void start() throws IOException {
+    both = new BothPlatforms();
   }
 
   @BeforeEach

@@ -56,8 +56,8 @@ class SameAsJvmTest {
   private static BothPlatforms both;
 
   @BeforeAll
-  static void start(@TempDir Path directory) throws IOException {
-    both = new BothPlatforms(directory);
+  static void start() throws IOException {
+    both = new BothPlatforms();
   }
 
   @AfterEach

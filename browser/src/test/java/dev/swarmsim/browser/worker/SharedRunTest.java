@@ -141,7 +141,7 @@ class SharedRunTest {
   }
 
   private void type(String route, String line) {
-    var unused = sender.start("POST " + route, line);
+    var _ = sender.start("POST " + route, line);
     sender.passMillis(21_007);
   }
 

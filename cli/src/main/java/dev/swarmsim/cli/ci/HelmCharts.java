@@ -82,7 +82,7 @@ public final class HelmCharts {
    * @param label the object's label {@code helm.sh/chart}, or an empty string
    */
   public Optional<FileLine> template(String template, String label) {
-    return templates.computeIfAbsent(List.of(template, label), unused -> search(template, label));
+    return templates.computeIfAbsent(List.of(template, label), _ -> search(template, label));
   }
 
   /** Returns the {@code Chart.yaml} of the only chart that has a template. */
@@ -175,7 +175,7 @@ public final class HelmCharts {
       }
       waiting.addAll(subdirectories(directory));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   private static List<Path> subdirectories(Path directory) {

@@ -30,7 +30,7 @@ public final class WorldSimulator implements Simulator {
     var places = new LinkedHashMap<ScenarioCatalogue.Entry, List<String>>();
     for (OrchestratorProfile orchestrator : Orchestrators.profiles()) {
       for (ScenarioCatalogue.Entry check : Orchestrators.plugin(orchestrator).checks()) {
-        places.computeIfAbsent(check, unused -> new ArrayList<>()).add(orchestrator.name());
+        places.computeIfAbsent(check, _ -> new ArrayList<>()).add(orchestrator.name());
       }
     }
     return places.keySet().stream()

@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.VirtualTimes;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -160,7 +161,7 @@ public final class ReplayCommand extends CliCommand {
             events.length(),
             result.traceHash(),
             VirtualTimes.clock(result.virtualNanos()),
-            result.held() ? "passed" : "failed"));
+            RunVerdict.word(result)));
   }
 
   private void differs(

@@ -187,6 +187,10 @@ public final class ReportCommand extends CliCommand {
           .writeSession(selection.named(), session.scenario(), result, recorder, out);
       out.commit();
     }
+    if (RunVerdict.isUndecided(result)) {
+      printSummary(result, "undecided");
+      return ExitCode.UNDECIDED;
+    }
     printSummary(result, result.held() ? "held" : "broken");
     return result.held() ? ExitCode.SUCCESS : ExitCode.CHECK_FAILED;
   }

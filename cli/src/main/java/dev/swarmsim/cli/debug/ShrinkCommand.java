@@ -10,6 +10,7 @@ import dev.swarmsim.cli.input.RunSelection;
 import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.cli.text.ShellQuoting;
+import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -19,6 +20,7 @@ import dev.swarmsim.simulator.shrink.Shrinker;
 import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,8 +31,9 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
     header = "Reduces a failing scenario to a small one that fails alike.",
     description = {
-      "Removes faults, commands and nodes and simplifies the rest, as long as the same check"
-          + " fails for the same reason. Ctrl-C prints the smallest scenario found so far.",
+      "Removes faults, commands and nodes and simplifies the rest, as long as the same check fails"
+          + " for the same reason, and passes without the steps that it needed. Ctrl-C prints the"
+          + " smallest scenario found so far.",
       "",
       "Exit code: 0 if the scenario does not fail, 1 if it does, 5 if identical runs differ."
     },
@@ -67,6 +70,7 @@ public final class ShrinkCommand extends CliCommand {
           new Shrinker(
               new WorldTrial(simulator::run, options),
               from -> ResolvedScenarios.of(from, simulator::run, options),
+              (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
               simulator.reader(),
               pool.workers(),
               progress ->
@@ -79,9 +83,13 @@ public final class ShrinkCommand extends CliCommand {
                           progress.after())));
       Optional<ShrunkScenario> shrunk = shrinker.shrink(scenario);
       if (shrunk.isEmpty()) {
+        boolean undecided = RunVerdict.isUndecided(simulator.run(scenario, options, line -> {}));
         print(
-            "%s holds with seed %s: there is nothing to shrink"
-                .formatted(selection.named(), Seeds.format(scenario.seed())));
+            "%s %s with seed %s: there is nothing to shrink"
+                .formatted(
+                    selection.named(),
+                    undecided ? "is undecided" : "holds",
+                    Seeds.format(scenario.seed())));
         return ExitCode.SUCCESS;
       }
       write(ScenarioWriter.write(shrunk.get().scenario()).stripTrailing());

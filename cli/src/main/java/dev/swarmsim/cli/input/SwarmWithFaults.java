@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.input;
 
 import dev.swarmsim.simulator.scenario.FileLimit;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
@@ -20,8 +21,8 @@ public final class SwarmWithFaults {
       """
       seeds: 0..999
       network: {wire: direct}
-      random: {pick: 1..5, from: [crash, crash, kill, pause, partition, isolate, delay], during: 5s..2m}
-      liveness: {heal: 2m, core: all, converge-within: 16m}
+      random: {pick: 1..5, from: [crash, crash, kill, pause, partition, isolate, delay], during: 5s..2m, may-be-untested: true}
+      liveness: {heal: 2m, core: all, converge-within: 16m, may-be-untested: true}
       """;
 
   private SwarmWithFaults() {}
@@ -41,7 +42,8 @@ public final class SwarmWithFaults {
 
   static ScenarioSpec of(ScenarioSpec swarm, ScenarioParser reader) throws ScenarioException {
     // Random partitions name machines, so the faults must be read together with the cluster.
-    ScenarioSpec withoutEnd = swarm.but().endsNanos(swarm.standardEndNanos()).build();
+    ScenarioSpec withoutEnd =
+        swarm.but().endsNanos(swarm.standardEndNanos()).provisos(Provisos.NONE).build();
     return reader.read(swarm.name() + SUFFIX, ScenarioWriter.write(withoutEnd) + TEMPLATE);
   }
 }

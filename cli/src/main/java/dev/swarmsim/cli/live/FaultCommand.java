@@ -88,7 +88,7 @@ public final class FaultCommand extends CliCommand {
     for (var option : FaultCatalogue.options().entrySet()) {
       FaultKey<?> key = option.getKey();
       String faults = String.join(", ", option.getValue());
-      help.computeIfAbsent(key.name(), unused -> new ArrayList<>())
+      help.computeIfAbsent(key.name(), _ -> new ArrayList<>())
           .add("%s: %s (%s).".formatted(faults, key.help(), key.syntax()));
     }
     help.forEach((key, lines) ->

@@ -73,7 +73,7 @@ public final class LiveCommand extends CliCommand {
   }
 
   private String step() throws InterruptedException {
-    String unused =
+    var _ =
         control.post(
             value
                 .map(time -> "/skip?for=" + ControlPortClient.urlEncode(time))

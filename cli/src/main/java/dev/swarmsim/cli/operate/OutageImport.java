@@ -41,7 +41,7 @@ final class OutageImport {
   OutageImport(SavedInput files, List<Importer> importers, OutageWindow window) {
     this.window = window;
     this.importers = importers;
-    var unused =
+    var _ =
         files.anyMatch(text -> {
           read(text);
           return false;

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -69,6 +70,13 @@ public record CampaignReport(
     lines.add(speed());
     invocation.ending().flatMap(this::early).ifPresent(lines::add);
     lines.add(verdicts());
+    if (tally.partlyTested() > 0) {
+      lines.add(
+          format(
+              "%,d of the passed runs left something untested, and alone would be undecided",
+              tally.partlyTested()));
+    }
+    lines.addAll(untestedLines());
     lines.addAll(gapLines());
     if (builds.keySet().stream().anyMatch(build::isOtherThan)) {
       lines.add(otherBuilds(build));
@@ -104,6 +112,17 @@ public record CampaignReport(
     tally.reached().forEach((mark, runs) -> lines.add(format("  %,10d  %s", runs, mark)));
     for (String missed : tally.missed(sometimes)) {
       lines.add("  never       " + missed + " (try more seeds or other faults)");
+    }
+    return lines;
+  }
+
+  /** A failure stops a campaign early, so it may well leave something untested. */
+  private List<String> untestedLines() {
+    var lines = new ArrayList<String>();
+    if (tally.failures() == 0 && !tally.untested().isEmpty()) {
+      tally.untested().forEach(untested -> lines.add("undecided: " + untested));
+      lines.add(
+          "  correct the scenario, try more seeds, or allow that with " + Provisos.KEY + ": true");
     }
     return lines;
   }
@@ -215,6 +234,8 @@ public record CampaignReport(
             .put("incompleteShards", gaps.stream().map(CampaignReport::json).toList())
             .put("failures", tally.groups().stream().map(this::json).toList())
             .put("statements", tally.statements())
+            .put("partlyTested", tally.partlyTested())
+            .put("untested", tally.untested())
             .put("reached", tally.reached())
             .put("missed", List.copyOf(tally.missed(sometimes))));
   }
@@ -266,6 +287,13 @@ public record CampaignReport(
             : whole
                 .ended(CiCase.Status.ERROR, "shards are missing or unfinished", missing)
                 .alerting(missing));
+    String untested = String.join("\n", untestedLines());
+    if (!untested.isEmpty()) {
+      cases.add(
+          CiCase.of("everything is tested", "campaign", Optional.empty(), 0)
+              .ended(CiCase.Status.FAILED, "the campaign is undecided", untested)
+              .alerting(untested));
+    }
     for (CampaignTotals.Group group : tally.groups()) {
       RunRecord run = group.quickest();
       String text =

@@ -23,7 +23,7 @@ final class JsonReport {
 
   static String text(List<Outcome> outcomes, Build build) {
     var total = new JsonObject();
-    for (String verdict : List.of("held", "broken", "invalid")) {
+    for (String verdict : List.of("held", "broken", "invalid", "undecided")) {
       total.put(verdict, outcomes.stream().filter(o -> o.verdict().equals(verdict)).count());
     }
     return JsonOutput.text(

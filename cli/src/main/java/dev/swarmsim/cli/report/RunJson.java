@@ -5,6 +5,7 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
 
 /** Formats {@code result.json}, the result of a recorded run. */
@@ -23,7 +24,9 @@ public final class RunJson {
         JsonOutput.by(build)
             .put("java", build.java())
             .put("name", result.scenario())
-            .put("verdict", result.held() ? "held" : "broken")
+            .put(
+                "verdict",
+                RunVerdict.isUndecided(result) ? "undecided" : result.held() ? "held" : "broken")
             .put("seed", Seeds.format(result.seed()))
             .put("traceHash", result.traceHash())
             .put("trace", trace)

@@ -23,6 +23,8 @@ import java.util.Optional;
  */
 public final class RunResults {
   private static final String UNEXPECTED = "the run did not end with the expected verdict";
+  private static final String UNDECIDED =
+      "the run is undecided, since what was not tested is no pass";
 
   private RunResults() {}
 
@@ -46,14 +48,15 @@ public final class RunResults {
     ran.tested().entries().forEach(entry -> cases.add(caseOf(ran, entry, unexplained, caseNanos)));
     Optional<FileLine> file = FileLine.of(ran.file(), 0);
     if (unexplained) {
+      String problem = RunVerdict.isUndecided(result) ? UNDECIDED : UNEXPECTED;
       CiCase verdict =
           CiCase.of("verdict", result.scenario(), file, caseNanos)
               .ended(
                   CiCase.Status.FAILED,
-                  UNEXPECTED + ": " + ran.tested().summary(),
+                  problem + ": " + ran.tested().summary(),
                   String.join("\n", ran.followUp().lines()));
       boolean alerted = ran.count(CheckResult.Outcome.UNDECIDED) > 0;
-      cases.add(alerted ? verdict : verdict.alerting(UNEXPECTED + repeat(ran)));
+      cases.add(alerted ? verdict : verdict.alerting(problem + repeat(ran)));
     }
     return new CiResult.Suite(
         result.scenario(),
@@ -79,17 +82,13 @@ public final class RunResults {
         CiCase.of(
             check.name(), ran.result().scenario(), FileLine.of(ran.file(), check.line()), nanos);
     if (check.outcome() == CheckResult.Outcome.HELD) {
-      return entry
-          .untested()
-          .map(why -> passed.ended(CiCase.Status.SKIPPED, "not tested: " + why, ""))
-          .orElse(
-              entry.kind() == RunVerdict.Kind.EXPECTATION
-                  ? passed.ended(CiCase.Status.PASSED, "", check.detail())
-                  : passed);
+      return entry.kind() == RunVerdict.Kind.EXPECTATION
+          ? passed.ended(CiCase.Status.PASSED, "", check.detail())
+          : passed;
     }
     String details = String.join("\n", ran.details(check));
     if (check.outcome() == CheckResult.Outcome.UNDECIDED) {
-      CiCase skipped = passed.ended(CiCase.Status.SKIPPED, "undecided: " + check.detail(), "");
+      CiCase skipped = passed.ended(CiCase.Status.SKIPPED, "not tested: " + check.detail(), "");
       return unexplained ? skipped.alerting(details + repeat(ran)) : skipped;
     }
     String summary = check.detail().isEmpty() ? "broken" : check.detail();

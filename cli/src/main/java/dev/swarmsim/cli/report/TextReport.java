@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.docker.output.TabWriter;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Problem;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
@@ -66,6 +67,12 @@ public final class TextReport {
             result.traceHash(),
             VirtualTimes.clock(result.virtualNanos()),
             result.events()));
+    if (ran.verdict().equals("undecided")) {
+      lines.accept(
+          "What was not tested is no pass. If that may happen, give its entry "
+              + Provisos.KEY
+              + ": true.");
+    }
     if (!result.held()) {
       ran.followUp().lines().forEach(lines);
     }
@@ -92,8 +99,7 @@ public final class TextReport {
                         + " virtual"));
         for (RunVerdict.Entry entry : ran.tested().entries()) {
           // What an expected failure has cut short needs no attention.
-          if (!entry.passed()
-              && (!ran.result().held() || entry.check().outcome() == CheckResult.Outcome.HELD)) {
+          if (!entry.passed() && !(ran.result().held() && ran.result().failure().isPresent())) {
             check(ran, entry);
           }
         }

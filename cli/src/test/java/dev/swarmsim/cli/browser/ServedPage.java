@@ -18,7 +18,6 @@ import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A served swarm with its page open. It starts paused, so that tests move virtual time. */
@@ -64,7 +63,7 @@ final class ServedPage implements AutoCloseable {
 
   /** Sends a request to the control port, without waiting for the response. */
   void post(String path, String body) {
-    CompletableFuture<?> unused =
+    var _ =
         world.endpoint("control").handle(new HttpRequest("POST", path, Map.of(), Map.of(), body));
   }
 

@@ -22,7 +22,7 @@ repeat with: swarmsim run src/test/resources/dev/swarmsim/cli/stories/one.yaml -
     <testcase name="within 1m of 3s: leader exists" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml" line="9" time="SECONDS">
     </testcase>
     <testcase name="at 20s: running(web) == 1" classname="one" file="src/test/resources/dev/swarmsim/cli/stories/one.yaml" line="10" time="SECONDS">
-      <skipped message="undecided: the run ended before"/>
+      <skipped message="not tested: the run ended before"/>
     </testcase>
   </testsuite>
   <testsuite name="src/test/resources/dev/swarmsim/cli/mistaken/mistaken.yaml" file="src/test/resources/dev/swarmsim/cli/mistaken/mistaken.yaml" tests="1" failures="0" errors="1" skipped="0" time="SECONDS">

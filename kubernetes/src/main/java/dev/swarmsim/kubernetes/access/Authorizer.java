@@ -164,9 +164,7 @@ public record Authorizer(ObjectCache objects) {
     asked.stream()
         .filter(access -> held.stream().noneMatch(access::isGrantedBy))
         .forEach(access ->
-            lacking
-                .computeIfAbsent(target(access), unused -> new ArrayList<>())
-                .add(access.verb()));
+            lacking.computeIfAbsent(target(access), _ -> new ArrayList<>()).add(access.verb()));
     if (!lacking.isEmpty()) {
       throw ApiError.forbidden(
           kind,

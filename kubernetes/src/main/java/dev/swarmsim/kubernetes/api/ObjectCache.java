@@ -98,7 +98,7 @@ public final class ObjectCache {
 
   /** Returns the objects of a kind, for changing. */
   private OfKind own(ApiKind kind) {
-    OfKind known = kinds.computeIfAbsent(kind, unused -> new OfKind());
+    OfKind known = kinds.computeIfAbsent(kind, _ -> new OfKind());
     if (known.borrowed != null) {
       known.borrowed.forEach(object -> known.objects.put(kind.key(object), object));
       known.later.forEach((key, object) -> known.objects.compute(key, (same, old) -> object));
@@ -300,8 +300,7 @@ public final class ObjectCache {
         entries.remove(term, Collections.emptySortedMap());
       }
     }
-    terms.forEach(
-        term -> entries.computeIfAbsent(term, unused -> new TreeMap<>()).put(key, object));
+    terms.forEach(term -> entries.computeIfAbsent(term, _ -> new TreeMap<>()).put(key, object));
   }
 
   private static List<String> terms(Index index, Tree object) {

@@ -71,7 +71,7 @@ public record ObjectFilter(
 
   /** Throws an {@link ApiError} if a field selector is malformed, whatever fields it names. */
   public static void checkSyntax(String fieldSelector) {
-    var unused = terms(fieldSelector);
+    var _ = terms(fieldSelector);
   }
 
   private static List<Matcher> terms(String selector) {

@@ -281,7 +281,7 @@ public final class ApiServer {
 
   private void inTurn(ApiRequest request, long deadline, Consumer<ApiResult> result) {
     Deque<Runnable> queue =
-        quotaQueues.computeIfAbsent(request.namespace(), unused -> new ArrayDeque<>());
+        quotaQueues.computeIfAbsent(request.namespace(), _ -> new ArrayDeque<>());
     queue.add(() ->
         write(
             request,

@@ -45,7 +45,7 @@ final class RequestOptions {
       errors.forbidden("sendInitialEvents", "sendInitialEvents is forbidden for list");
     }
     errors.throwFor("meta.k8s.io", "ListOptions", "");
-    var unused = ObjectFilter.of(request);
+    var _ = ObjectFilter.of(request);
     if (!request.option("continue").isEmpty() && !request.option("resourceVersion").matches("0?")) {
       throw ApiError.badRequest("specifying resource version is not allowed when using continue");
     }

@@ -208,7 +208,7 @@ public final class WatchCache {
         filter
             .required(filter.kind() == ApiKind.POD ? "spec.nodeName" : "metadata.name")
             .orElse("");
-    known.watches.computeIfAbsent(group, unused -> new ArrayList<>()).add(watch);
+    known.watches.computeIfAbsent(group, _ -> new ArrayList<>()).add(watch);
     return () ->
         known.watches.computeIfPresent(
             group, (same, watches) -> watches.remove(watch) && watches.isEmpty() ? null : watches);

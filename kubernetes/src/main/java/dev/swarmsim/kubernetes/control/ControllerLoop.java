@@ -129,7 +129,7 @@ public final class ControllerLoop {
 
   /** Runs a task after the next list of a kind, or when the expectation expires. */
   private void expect(ApiKind kind, Runnable task) {
-    Set<Runnable> waiting = expectations.computeIfAbsent(kind, unused -> new LinkedHashSet<>());
+    Set<Runnable> waiting = expectations.computeIfAbsent(kind, _ -> new LinkedHashSet<>());
     var once =
         new Runnable() {
           @Override
@@ -156,7 +156,7 @@ public final class ControllerLoop {
 
     @Override
     public void accept(String key) {
-      keys.computeIfAbsent(key, unused -> new Work(this, key)).enqueue();
+      keys.computeIfAbsent(key, _ -> new Work(this, key)).enqueue();
     }
   }
 

@@ -127,7 +127,7 @@ public final class VolumeMatching {
     }
     if (!volume.isEmpty()) {
       byName.put(name, volume);
-      byClaim.computeIfAbsent(claimKey(volume), unused -> new TreeMap<>()).put(name, volume);
+      byClaim.computeIfAbsent(claimKey(volume), _ -> new TreeMap<>()).put(name, volume);
     }
   }
 

@@ -114,7 +114,7 @@ final class AssumedAttacher implements Controller {
     long sinceNanos =
         beganNanos
             .of(attachment, plan)
-            .computeIfAbsent(attachment.isDeleting(), unused -> plan.monotonicNanos());
+            .computeIfAbsent(attachment.isDeleting(), _ -> plan.monotonicNanos());
     long leftNanos = sinceNanos + use.attachNanos() - plan.monotonicNanos();
     if (leftNanos > 0) {
       plan.againAfter(leftNanos);

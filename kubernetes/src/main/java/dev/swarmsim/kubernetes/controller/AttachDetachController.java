@@ -112,7 +112,7 @@ final class AttachDetachController implements Controller {
       this.use = use;
       this.plan = plan;
       this.name = use.disk().name();
-      this.memory = memories.computeIfAbsent(name, unused -> new DiskMemory());
+      this.memory = memories.computeIfAbsent(name, _ -> new DiskMemory());
       this.pods = use.podsByNode();
       this.attachments = use.attachments();
     }
@@ -179,7 +179,7 @@ final class AttachDetachController implements Controller {
     }
 
     private boolean mayDetach(String at, Tree node) {
-      long sinceNanos = memory.unneededNanos.computeIfAbsent(at, unused -> plan.monotonicNanos());
+      long sinceNanos = memory.unneededNanos.computeIfAbsent(at, _ -> plan.monotonicNanos());
       long leftNanos = sinceNanos + DiskUse.MAX_UNMOUNT_NANOS - plan.monotonicNanos();
       if (!memory.mountedOn.contains(at) || Nodes.isOutOfService(node)) {
         return true;

@@ -201,7 +201,7 @@ final class CronJobController implements Controller {
             }
             return Optional.of(
                     Notice.warning(cron, "FailedCreate", "Error creating job: " + result.message()))
-                .filter(unused -> result.code() != 409 && !Dependents.isTooLate(result));
+                .filter(_ -> result.code() != 409 && !Dependents.isTooLate(result));
           });
     }
 

@@ -46,7 +46,7 @@ final class EndpointSliceController implements Controller {
       Optional<Tree> node = plan.objects().find(ApiKind.NODE, "", Pods.node(pod));
       if (node.isPresent() || ServiceBackends.publishesAll(service)) {
         byPorts
-            .computeIfAbsent(ServiceBackends.ports(service, pod), unused -> new ArrayList<>())
+            .computeIfAbsent(ServiceBackends.ports(service, pod), _ -> new ArrayList<>())
             .add(endpoint(service, pod, node.orElse(Tree.EMPTY)));
       }
     }

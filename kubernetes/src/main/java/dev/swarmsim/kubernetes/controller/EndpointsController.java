@@ -71,11 +71,10 @@ final class EndpointsController implements Controller {
     var byPort = new LinkedHashMap<Tree, List<Tree>>();
     for (Tree pod : pods) {
       ServiceBackends.ports(service, pod)
-          .forEach(port -> byPort.computeIfAbsent(port, unused -> new ArrayList<>()).add(pod));
+          .forEach(port -> byPort.computeIfAbsent(port, _ -> new ArrayList<>()).add(pod));
     }
     var byPods = new LinkedHashMap<List<Tree>, List<Tree>>();
-    byPort.forEach(
-        (port, same) -> byPods.computeIfAbsent(same, unused -> new ArrayList<>()).add(port));
+    byPort.forEach((port, same) -> byPods.computeIfAbsent(same, _ -> new ArrayList<>()).add(port));
     if (!service.has("spec.ports") && !pods.isEmpty()) {
       byPods.put(pods, List.of());
     }

@@ -61,7 +61,7 @@ final class EndpointsMirror implements Controller {
         for (Tree address : subset.trees(ready ? "addresses" : "notReadyAddresses")) {
           if (Addresses.isValid(address.text("ip"))) {
             byPorts
-                .computeIfAbsent(ports, unused -> new ArrayList<>())
+                .computeIfAbsent(ports, _ -> new ArrayList<>())
                 .add(
                     address
                         .without("ip")

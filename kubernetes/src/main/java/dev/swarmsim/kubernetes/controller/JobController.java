@@ -170,6 +170,6 @@ final class JobController implements Controller {
             ? Notice.warning(job, verdict.text("reason"), verdict.text("message"))
             : Notice.normal(job, "Completed", "Job completed");
     plan.send(ApiRequest.updateStatus(ApiKind.JOB, ended))
-        .then(result -> Optional.of(notice).filter(unused -> result.succeeded()));
+        .then(result -> Optional.of(notice).filter(_ -> result.succeeded()));
   }
 }

@@ -150,7 +150,7 @@ record MetricReading(Tree status, long replicas, String description, String erro
       }
     }
     return Optional.of("no metrics returned matched known pods")
-        .filter(unused -> measured.requested() == 0);
+        .filter(_ -> measured.requested() == 0);
   }
 
   /**

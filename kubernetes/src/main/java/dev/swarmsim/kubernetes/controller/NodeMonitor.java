@@ -110,7 +110,7 @@ final class NodeMonitor implements Controller {
         node -> zones.computeIfAbsent(Nodes.zone(node), zone -> new ArrayList<>()).add(node));
     paces.keySet().retainAll(zones.keySet());
     zones.forEach((zone, members) -> {
-      Pace pace = paces.computeIfAbsent(zone, unused -> new Pace());
+      Pace pace = paces.computeIfAbsent(zone, _ -> new Pace());
       pace.set(allLost ? NEVER : intervalNanos(members), plan.monotonicNanos());
       members.forEach(node -> taint(node, pace, plan));
     });

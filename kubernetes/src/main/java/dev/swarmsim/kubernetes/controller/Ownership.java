@@ -62,7 +62,7 @@ final class Ownership {
             .toList();
     adopt(owner, orphans, plan);
     return Optional.of(stays.get(true))
-        .filter(unused -> orphans.isEmpty() && stays.get(false).isEmpty());
+        .filter(_ -> orphans.isEmpty() && stays.get(false).isEmpty());
   }
 
   /**

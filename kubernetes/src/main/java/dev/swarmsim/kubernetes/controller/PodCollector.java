@@ -109,7 +109,7 @@ final class PodCollector implements Controller {
     long now = plan.monotonicNanos();
     boolean missing = !node.isEmpty() && plan.objects().find(ApiKind.NODE, "", node).isEmpty();
     long due =
-        tickNanos.computeIfAbsent(node, unused -> Math.ceilDiv(now, PERIOD_NANOS) * PERIOD_NANOS)
+        tickNanos.computeIfAbsent(node, _ -> Math.ceilDiv(now, PERIOD_NANOS) * PERIOD_NANOS)
             + (missing ? QUARANTINE_NANOS : 0);
     if (due > now) {
       plan.againAfter(due - now);

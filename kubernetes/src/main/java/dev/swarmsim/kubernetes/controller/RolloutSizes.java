@@ -184,7 +184,7 @@ record RolloutSizes(Tree deployment, Tree newest, List<Tree> old, SyncPlan plan)
     Tree sized = sized(set, size);
     if (!sized.equals(set)) {
       plan.send(ApiRequest.update(ApiKind.REPLICA_SET, sized))
-          .then(result -> scaled(set, sized).filter(unused -> result.succeeded()));
+          .then(result -> scaled(set, sized).filter(_ -> result.succeeded()));
     }
   }
 
@@ -195,6 +195,6 @@ record RolloutSizes(Tree deployment, Tree newest, List<Tree> old, SyncPlan plan)
         "Scaled %s replica set %s from %d to %d"
             .formatted(change > 0 ? "up" : "down", after.name(), size(before), size(after));
     return Optional.of(Notice.normal(deployment, "ScalingReplicaSet", message))
-        .filter(unused -> change != 0);
+        .filter(_ -> change != 0);
   }
 }

@@ -117,7 +117,7 @@ record StatefulMember(Tree set, long number, Tree pod, SyncPlan plan) {
                             "FailedCreate",
                             "create Claim %s for %s failed error: %s"
                                 .formatted(claim.name(), where, result.message())))
-                .filter(unused -> result.code() != 409));
+                .filter(_ -> result.code() != 409));
   }
 
   /** Corrects the owners of the claims, and the pod's identity. */
@@ -212,7 +212,7 @@ record StatefulMember(Tree set, long number, Tree pod, SyncPlan plan) {
                     result.succeeded()
                         ? Notice.normal(set, "Successful" + verb, about(verb) + " successful")
                         : failure(verb, result.message()))
-                .filter(unused -> result.code() != 409));
+                .filter(_ -> result.code() != 409));
   }
 
   private Notice failure(String verb, String error) {

@@ -90,7 +90,7 @@ public record SchemaValidation(Patterns patterns, FieldErrors errors) {
 
   private static boolean isDate(String text) {
     try {
-      var unused = Times.parse(text);
+      var _ = Times.parse(text);
       return !text.isEmpty();
     } catch (DateTimeException malformed) {
       return false;

@@ -259,6 +259,7 @@ final class ContainerWorker implements ContainerStart.Listener {
 
   private void probeFailed(String kind, Tree probe) {
     String cause = "failed " + kind + " probe";
+    container.runtime().noteStop(runs.getLast().id(), cause);
     if (restartPolicy().equals("Never")) {
       stop(graceNanos(probe), "Container " + name + " " + cause, true);
     } else {

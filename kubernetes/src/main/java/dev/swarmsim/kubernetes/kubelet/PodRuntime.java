@@ -181,6 +181,9 @@ public interface PodRuntime {
   /** Sends SIGTERM, and SIGKILL after a grace period. */
   void stop(String id, long graceNanos);
 
+  /** Notes for explanations why a container is about to be stopped. It changes nothing. */
+  default void noteStop(String id, String cause) {}
+
   void remove(String id);
 
   /** Returns a sentence on what is assumed of the command of a container, as far as it has run. */

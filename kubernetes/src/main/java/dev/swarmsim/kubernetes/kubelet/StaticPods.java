@@ -30,7 +30,7 @@ final class StaticPods {
   }
 
   private StaticPod named(String key) {
-    return pods.computeIfAbsent(key, unused -> new StaticPod(context, disks, node, () -> listed));
+    return pods.computeIfAbsent(key, _ -> new StaticPod(context, disks, node, () -> listed));
   }
 
   /** Takes the pods of all manifests. */

@@ -113,7 +113,7 @@ public final class FieldManagers {
       paths.removeIf(path -> changed.contains(path) || removed.contains(path));
     }
     if (!changed.isEmpty()) {
-      owned.computeIfAbsent(self, unused -> new TreeSet<>()).addAll(changed);
+      owned.computeIfAbsent(self, _ -> new TreeSet<>()).addAll(changed);
       times.put(self, time);
     }
     return recorded(object);

@@ -111,7 +111,7 @@ final class FieldSet {
           var byKey = new LinkedHashMap<String, List<Object>>();
           ((List<?>) value)
               .forEach(item ->
-                  byKey.computeIfAbsent(step(field, item), unused -> new ArrayList<>()).add(item));
+                  byKey.computeIfAbsent(step(field, item), _ -> new ArrayList<>()).add(item));
           for (Map.Entry<String, List<Object>> items : byKey.entrySet()) {
             String itemPath = path + STEP + items.getKey();
             Object item = items.getValue().getFirst();

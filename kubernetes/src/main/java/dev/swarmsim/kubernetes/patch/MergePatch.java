@@ -130,7 +130,7 @@ public final class MergePatch {
         deleted.add(id);
         continue;
       }
-      int position = positions.computeIfAbsent(id, unused -> items.size());
+      int position = positions.computeIfAbsent(id, _ -> items.size());
       if (position == items.size()) {
         items.add(Tree.EMPTY);
       }

@@ -28,7 +28,7 @@ public final class PatchForms {
   private static Tree difference(SchemaType type, Tree before, Tree after) {
     return before
         .putAll(after)
-        .mapValues((key, unused) ->
+        .mapValues((key, _) ->
             change(type == null ? null : type.field(key), before.get(key), after.get(key)));
   }
 

@@ -93,7 +93,7 @@ public final class GatedFields {
 
   private static List<String> partsOf(ApiKind kind, Tree object) {
     var parts = new ArrayList<String>();
-    var unused = new GatedFields(parts::add).ofObject(kind, object);
+    var _ = new GatedFields(parts::add).ofObject(kind, object);
     return parts;
   }
 

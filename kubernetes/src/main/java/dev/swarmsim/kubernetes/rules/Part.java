@@ -67,7 +67,7 @@ public final class Part {
     }
     var items = new ArrayList<Part>(list.size());
     list.forEach(item -> items.add(new Part(this, items.size(), item, errors)));
-    return items;
+    return List.copyOf(items);
   }
 
   void each(String path, Consumer<Part> check) {

@@ -53,7 +53,7 @@ final class ResourceRules {
     } else if (!isNative(name) && !isExtended(name)) {
       problems.add("doesn't follow extended resource name standard");
     }
-    return problems;
+    return List.copyOf(problems);
   }
 
   static List<String> quotaName(String name) {

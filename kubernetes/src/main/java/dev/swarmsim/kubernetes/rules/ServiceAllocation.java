@@ -210,14 +210,13 @@ final class ServiceAllocation {
       if (number == 0 && !service.isOff("spec.allocateLoadBalancerNodePorts")) {
         number =
             old.isEmpty()
-                ? byPort.computeIfAbsent(port.number("port"), unused -> next.getAsLong())
+                ? byPort.computeIfAbsent(port.number("port"), _ -> next.getAsLong())
                 : next.getAsLong();
       }
       boolean shared =
           old.isEmpty()
               && !context.acknowledged()
-              && owners.computeIfAbsent(number, unused -> port.number("port"))
-                  != port.number("port");
+              && owners.computeIfAbsent(number, _ -> port.number("port")) != port.number("port");
       String problem = number == 0 ? "" : portProblem(number, shared);
       port.at("nodePort").showing(number).invalidIf(!problem.isEmpty(), problem);
       stopAtErrors(service);

@@ -89,7 +89,7 @@ final class ClusterLoad {
     count(groups, group, node, sign);
     if (known != groups.containsKey(group)) {
       for (String label : Selector.ofLabels(pod.labels()).fixedLabels()) {
-        Set<Group> members = groupsByLabel.computeIfAbsent(label, unused -> new LinkedHashSet<>());
+        Set<Group> members = groupsByLabel.computeIfAbsent(label, _ -> new LinkedHashSet<>());
         if (!members.add(group)) {
           members.remove(group);
           groupsByLabel.remove(label, Set.of());
@@ -100,7 +100,7 @@ final class ClusterLoad {
 
   private static <K> void count(
       Map<K, Map<NodeLoad, Integer>> all, K key, NodeLoad node, int sign) {
-    all.computeIfAbsent(key, unused -> new LinkedHashMap<>())
+    all.computeIfAbsent(key, _ -> new LinkedHashMap<>())
         .merge(node, sign, (old, change) -> old + change == 0 ? null : old + change);
     all.remove(key, Map.of());
   }

@@ -11,7 +11,7 @@ final class DomainSums {
   /** Adds to the domain of a node, if the node has that label. */
   void add(String key, NodeLoad node, long amount) {
     if (node.labels.get(key) instanceof String value) {
-      byKey.computeIfAbsent(key, unused -> new LinkedHashMap<>()).merge(value, amount, Long::sum);
+      byKey.computeIfAbsent(key, _ -> new LinkedHashMap<>()).merge(value, amount, Long::sum);
     }
   }
 

@@ -107,8 +107,8 @@ final class SchedulingQueue {
 
   /** Lets a pod that was taken wait for one of some changes. */
   void park(String key, Set<Change> changes) {
-    changes.forEach(change ->
-        parked.computeIfAbsent(change, unused -> new LinkedHashSet<>()).add(entries.get(key)));
+    changes.forEach(
+        change -> parked.computeIfAbsent(change, _ -> new LinkedHashSet<>()).add(entries.get(key)));
   }
 
   /** Returns a pod to the queue after an error, unless it has been removed. */

@@ -41,8 +41,8 @@ public final class DeducedTypes {
     var values = new TreeMap<String, List<Object>>();
     objects.forEach(object ->
         ((Tree) object)
-            .forEach((key, value) ->
-                values.computeIfAbsent(key, unused -> new ArrayList<>()).add(value)));
+            .forEach(
+                (key, value) -> values.computeIfAbsent(key, _ -> new ArrayList<>()).add(value)));
     var type = new SchemaType("", "", schema.text("x-kubernetes-map-type").equals("atomic"));
     values.forEach((name, found) -> type.add(field(name, schemaOf(schema, name), found)));
     return type;

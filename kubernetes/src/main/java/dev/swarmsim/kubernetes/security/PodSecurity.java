@@ -91,8 +91,8 @@ public record PodSecurity(ObjectCache objects) {
       PodStandards.violations(pod, level).stream()
           .map(PodStandards.Violation::rule)
           .reduce((earlier, next) -> earlier + ", " + next)
-          .ifPresent(rules ->
-              podsByRules.computeIfAbsent(rules, unused -> new ArrayList<>()).add(pod.name()));
+          .ifPresent(
+              rules -> podsByRules.computeIfAbsent(rules, _ -> new ArrayList<>()).add(pod.name()));
     }
     return podsByRules.isEmpty()
         ? List.of()

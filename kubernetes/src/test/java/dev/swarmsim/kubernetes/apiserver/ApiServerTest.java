@@ -99,7 +99,7 @@ class ApiServerTest {
       server.must(ApiRequest.patch(MAP, stored, Tree.EMPTY.withLabel("k", value)));
     }
     var seen = new ArrayList<WatchEvent.Type>();
-    var unused =
+    var _ =
         server
             .cache()
             .watch(

@@ -48,7 +48,7 @@ public final class LoneServer implements EtcdClient, Timers, ApiClient {
   /** Starts it with the controllers that a test needs. */
   public LoneServer(List<Controller> controllers) {
     server.load(store.revision(), List.of());
-    var unused = new ControllerLoop(this, this, random, ControllerTable.KINDS, controllers);
+    var _ = new ControllerLoop(this, this, random, ControllerTable.KINDS, controllers);
     pass(1);
   }
 
@@ -145,7 +145,7 @@ public final class LoneServer implements EtcdClient, Timers, ApiClient {
         0,
         () -> {
           watcher.listed(objects().matching(filter).toList());
-          var unused =
+          var _ =
               cache()
                   .watch(
                       filter,

@@ -66,7 +66,7 @@ class ControllerLoopTest {
 
   @BeforeEach
   void startWithABrokenWatch() {
-    var unused =
+    var _ =
         new ControllerLoop(
             client,
             server,

@@ -70,7 +70,7 @@ class LocalProvisionerTest {
   @Test
   void volumeThatIsDeletedBeforeItIsBoundIsMadeAgain() {
     Tree volume = written(sync.given(CLAIM).run(KEY).succeed(), ApiKind.VOLUME);
-    var unused = sync.given(volume).takeQueued();
+    var _ = sync.given(volume).takeQueued();
 
     assertTrue(sync.removed(volume).takeQueued().contains(KEY));
     assertEquals("create pvc-uid-c", writes(sync.run(KEY)));

@@ -46,7 +46,7 @@ final class GroupOperator {
     if (leader.isPresent()) {
       Member target = pick(leader.get().status().configuration().voters(), random);
       infrastructure.log("the leadership is transferred to member " + target.id());
-      var unused = leader.get().transferLeadership(target.id());
+      var _ = leader.get().transferLeadership(target.id());
     }
   }
 
@@ -95,7 +95,7 @@ final class GroupOperator {
       return;
     }
     String machine = machine(lost);
-    var unused = injectors.power().crash(List.of(machine), NodeFault.Losing.UNSYNCED);
+    var _ = injectors.power().crash(List.of(machine), NodeFault.Losing.UNSYNCED);
     Member joiner = software.replace(machine);
     pursue(
         "member %s has lost its disk, and member %s replaces it".formatted(lost.id(), joiner.id()),
@@ -127,7 +127,7 @@ final class GroupOperator {
         changing = false;
         return;
       }
-      var unused = software.leader().flatMap(software::server).orElseThrow().change(change.get());
+      var _ = software.leader().flatMap(software::server).orElseThrow().change(change.get());
     }
     infrastructure.queue().at(infrastructure.nowNanos() + RETRY_NANOS, () -> attempt(goal));
   }

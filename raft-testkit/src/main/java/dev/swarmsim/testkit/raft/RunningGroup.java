@@ -283,7 +283,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
           .at(
               Math.max(originNanos + next.atNanos(), infrastructure.nowNanos() + 1),
               () -> {
-                var unused =
+                var _ =
                     call(next.client(), next.query(), next.body())
                         .whenComplete((result, failure) -> {
                           plannedCalls--;
@@ -336,8 +336,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
             () -> {
               lateRetries--;
               for (ByteString command : late) {
-                var unused =
-                    leader().flatMap(software::server).map(server -> server.propose(command));
+                var _ = leader().flatMap(software::server).map(server -> server.propose(command));
               }
             });
   }
@@ -363,7 +362,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
                             .<Target>map(Target.Node::new)
                             .toList()));
     faults++;
-    var unused =
+    var _ =
         faultRunner.run(
             resolved,
             "fault " + faults,
@@ -386,8 +385,8 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     }
     require(() -> operator.isIdle() && lateRetries == 0, "a change of membership has not ended");
     List<String> lastLines = List.copyOf(log);
-    var unusedCrash = injectors.power().crash(software.nodes(), NodeFault.Losing.UNSYNCED);
-    var unusedRestart = injectors.restart(software.nodes());
+    var _ = injectors.power().crash(software.nodes(), NodeFault.Losing.UNSYNCED);
+    var _ = injectors.restart(software.nodes());
     require(this::isSettled, "the members have not recovered from a power cut");
     List<Applied> commands = applied.inOrder();
     ReplayChecks<M> replay = replayed(commands);
@@ -461,7 +460,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     } catch (GroupFinding found) {
       try {
         if (found.check().equals(GroupFinding.REPLICAS_AGREE)) {
-          var unused = replayed(applied.inOrder());
+          var _ = replayed(applied.inOrder());
           return Optional.of(applied.withCauses(found));
         }
         return Optional.of(found);

@@ -62,7 +62,7 @@ class GroupCommitLoadTest {
     CompletableFuture<ByteString> written = load.leader.propose(COMMAND);
     load.runUntil(load.nowNanos());
     CompletableFuture<ByteString> held = load.leader.propose(COMMAND);
-    var unused = load.leader.closeAsync();
+    var _ = load.leader.closeAsync();
     load.runUntil(load.nowNanos());
 
     assertInstanceOf(RaftException.OutcomeUnknown.class, written.exceptionNow());
@@ -123,7 +123,7 @@ class GroupCommitLoadTest {
 
     private void propose(Runnable next) {
       long sentNanos = nowNanos();
-      var unused =
+      var _ =
           leader
               .propose(COMMAND)
               .thenRun(() -> {

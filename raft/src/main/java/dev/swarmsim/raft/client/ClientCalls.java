@@ -145,7 +145,7 @@ final class ClientCalls implements ClientConnection.Listener {
       return;
     }
     var result = new CompletableFuture<ByteString>();
-    var unused = result.whenComplete((done, failure) -> end());
+    var _ = result.whenComplete((done, failure) -> end());
     long deadlineNanos = nowNanos() + Math.min(MAX_CLOSE_NANOS, setup.timeoutNanos());
     unsent.add(new Call(++calls, Kind.CLOSE_SESSION, ByteString.EMPTY, deadlineNanos, result));
     advance();
@@ -354,7 +354,7 @@ final class ClientCalls implements ClientConnection.Listener {
   private void redirect(Call call, String leader) {
     retry(call, "the leader is at " + leader);
     try {
-      var unused = setup.wiring().address().apply(leader);
+      var _ = setup.wiring().address().apply(leader);
       address = leader;
     } catch (IllegalArgumentException invalid) {
       note(invalid.getMessage());

@@ -65,11 +65,11 @@ final class ClientConnection extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   void send(byte[] frame) {
-    var unused = channel.writeAndFlush(Unpooled.wrappedBuffer(frame));
+    var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(frame));
   }
 
   void close() {
-    var unused = channel.close();
+    var _ = channel.close();
   }
 
   @Override

@@ -65,13 +65,13 @@ public final class RaftService implements AutoCloseable {
         .register(port)
         .addListener(registered -> {
           if (registered.isSuccess()) {
-            var unused = port.bind(local, listening);
+            var _ = port.bind(local, listening);
           } else {
             listening.setFailure(registered.cause());
           }
         });
     if (!listening.awaitUninterruptibly().isSuccess()) {
-      var unused = port.close();
+      var _ = port.close();
       throw new IllegalArgumentException(
           "cannot listen for clients on %s: %s; is another process using it?"
               .formatted(address, listening.cause().getMessage()),
@@ -186,7 +186,7 @@ public final class RaftService implements AutoCloseable {
   }
 
   private void closeNow() {
-    var unused = port.close();
+    var _ = port.close();
     budget.closeAll();
   }
 
@@ -196,7 +196,7 @@ public final class RaftService implements AutoCloseable {
       var channel = (Channel) accepted;
       channel.config().setAllocator(wiring.allocator());
       var connection = new ServedConnection(channel, protocol, RaftService.this::execute, budget);
-      var unused = wiring.loop().register(channel);
+      var _ = wiring.loop().register(channel);
       budget.opened(connection);
     }
 
@@ -207,7 +207,7 @@ public final class RaftService implements AutoCloseable {
       if (config.isAutoRead()) {
         config.setAutoRead(false);
         budget.shed();
-        var unused =
+        var _ =
             wiring
                 .loop()
                 .schedule(

@@ -100,7 +100,7 @@ final class ServedConnection {
 
   void close() {
     release();
-    var unused = channel.close();
+    var _ = channel.close();
   }
 
   private void release() {
@@ -184,7 +184,7 @@ final class ServedConnection {
                 CompletableFuture.completedFuture(new ClientResponse.Invalid(protocol.tooLong())));
     executingBytes += bytes;
     budget.executing(bytes);
-    var unused =
+    var _ =
         response.whenComplete((done, failure) -> {
           executingBytes -= bytes;
           if (failure != null) {

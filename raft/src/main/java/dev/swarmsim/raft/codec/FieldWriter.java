@@ -100,7 +100,7 @@ public final class FieldWriter {
       System.arraycopy(bytes, start, bytes, start + shift, length);
       size += shift;
     }
-    var unused = putVarint(lengthAt, length);
+    var _ = putVarint(lengthAt, length);
   }
 
   private void head(int tag, long value) {

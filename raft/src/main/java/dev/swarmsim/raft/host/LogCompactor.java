@@ -154,7 +154,7 @@ final class LogCompactor {
             throttle.accept(bytes);
           }));
       requireNeeded(begun);
-      var unused = draft.flush();
+      var _ = draft.flush();
     } catch (IOException | RuntimeException | Error e) {
       try {
         draft.discard();

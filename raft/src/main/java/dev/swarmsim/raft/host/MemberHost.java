@@ -377,7 +377,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
       sendAppend(to, append);
     } else if (!(message instanceof Message.SnapshotReply)) {
       // The core's replies count the bytes of a snapshot without data.
-      var unused = links.send(to, message);
+      var _ = links.send(to, message);
     }
   }
 
@@ -386,7 +386,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
       evictedSender.send(to, append);
     } else {
       evictedSender.superseded(to);
-      var unused = links.send(to, append);
+      var _ = links.send(to, append);
     }
   }
 

@@ -40,7 +40,7 @@ public final class RaftServer implements AutoCloseable {
       Optional<TcpWiring> ownWiring,
       HostRuntime runtime) {
     // Validate the address before opening any resources.
-    var unused = wiring.address().apply(options.address());
+    var _ = wiring.address().apply(options.address());
     this.options = options;
     this.wiring = wiring;
     this.machine = machine;

@@ -186,7 +186,7 @@ final class SnapshotSender {
     private void sendIfWanted(long from, Message.SnapshotChunk chunk) {
       reading = false;
       if (from == offset) {
-        var unused = links.send(to, chunk);
+        var _ = links.send(to, chunk);
       } else {
         send();
       }

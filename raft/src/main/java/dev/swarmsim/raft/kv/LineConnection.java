@@ -53,7 +53,7 @@ final class LineConnection implements AutoCloseable {
   public void close() {
     try {
       socket.close();
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // The socket is unusable either way.
     }
   }

@@ -43,7 +43,7 @@ final class SessionTable implements HostedState {
   /** Sessions are in memory, so they need the commands that the application has on its disk. */
   @Override
   public void replay(long index, ByteString command) {
-    var unused =
+    var _ =
         execute(
             index,
             command,

@@ -166,7 +166,7 @@ public final class SnapshotDraft implements AutoCloseable {
   /** The block grows with the data, because most snapshots of tests are tiny. */
   private void makeRoom(IntConsumer progress) {
     if (buffered == BLOCK_BYTES) {
-      var unused = flush();
+      var _ = flush();
       progress.accept(BLOCK_BYTES);
     } else if (buffered == block.length) {
       block = Arrays.copyOf(block, Math.clamp(4L * buffered, 1024, BLOCK_BYTES));

@@ -86,7 +86,7 @@ public sealed interface Verdict {
     var reader = new LogReader(disk, directory, WriteAheadLog.TOOL_CACHE_BYTES);
     try {
       // The snapshot is read only to validate it.
-      var unused = reader.read(false);
+      var _ = reader.read(false);
     } catch (CorruptLogException e) {
       return new Refused(e.path(), e.offset(), e.getMessage());
     }

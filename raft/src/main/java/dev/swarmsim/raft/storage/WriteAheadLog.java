@@ -256,7 +256,7 @@ public final class WriteAheadLog implements AutoCloseable {
       try {
         writeBatch();
         segments.cutTail();
-        var unused = segments.spares().deleteAll();
+        var _ = segments.spares().deleteAll();
       } catch (DiskException e) {
         // Only sync guarantees durability.
       }
@@ -325,7 +325,7 @@ public final class WriteAheadLog implements AutoCloseable {
   private void syncRecord() {
     segments.sync();
     if (undurableCheckpoint.isPresent()) {
-      var unused = removeUnneeded(undurableCheckpoint.get(), ownsSnapshots);
+      var _ = removeUnneeded(undurableCheckpoint.get(), ownsSnapshots);
       undurableCheckpoint = Optional.empty();
     }
   }

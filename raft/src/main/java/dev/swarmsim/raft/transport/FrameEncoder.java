@@ -36,6 +36,6 @@ final class FrameEncoder<M> extends ChannelOutboundHandlerAdapter {
         out.release();
       }
     }
-    var unused = context.write(out, promise);
+    var _ = context.write(out, promise);
   }
 }

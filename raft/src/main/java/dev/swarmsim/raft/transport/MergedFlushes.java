@@ -23,7 +23,7 @@ final class MergedFlushes extends FlushConsolidationHandler {
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
     largeWaits |= message instanceof ByteBuf bytes && bytes.readableBytes() >= LARGE_BYTES;
-    var unused = context.write(message, promise);
+    var _ = context.write(message, promise);
   }
 
   @Override

@@ -21,7 +21,7 @@ final class NameLookup extends ChannelOutboundHandlerAdapter {
   @Override
   public void bind(ChannelHandlerContext context, SocketAddress local, ChannelPromise promise) {
     executor.execute(() -> {
-      var unused = context.bind(lookedUp(local), promise);
+      var _ = context.bind(lookedUp(local), promise);
     });
   }
 
@@ -35,7 +35,7 @@ final class NameLookup extends ChannelOutboundHandlerAdapter {
       SocketAddress found = lookedUp(remote);
       // If the channel was closed meanwhile, its event loop may have shut down.
       if (context.channel().isOpen()) {
-        var unused = context.connect(found, local, promise);
+        var _ = context.connect(found, local, promise);
       }
     });
   }

@@ -30,7 +30,7 @@ final class NettyConnection<M> extends Connection<M> {
       return false;
     }
     // The void promise reports a failed write to the last handler of the pipeline.
-    var unused = channel.writeAndFlush(frame, channel.voidPromise());
+    var _ = channel.writeAndFlush(frame, channel.voidPromise());
     return true;
   }
 
@@ -48,6 +48,6 @@ final class NettyConnection<M> extends Connection<M> {
 
   @Override
   protected void close() {
-    var unused = channel.close();
+    var _ = channel.close();
   }
 }

@@ -88,7 +88,7 @@ public final class NettyTransport<M> implements Transport<M> {
         .register(server)
         .addListener(registered -> {
           if (registered.isSuccess()) {
-            var unused = server.bind(address, listening);
+            var _ = server.bind(address, listening);
           } else {
             listening.setFailure(registered.cause());
           }
@@ -162,7 +162,7 @@ public final class NettyTransport<M> implements Transport<M> {
     if (!closed) {
       closed = true;
       switchboard.close();
-      var unused = server.close();
+      var _ = server.close();
       alarm.cancel();
     }
   }
@@ -228,7 +228,7 @@ public final class NettyTransport<M> implements Transport<M> {
       guarded(() -> switchboard.dialled(connection));
     } else {
       guarded(() -> switchboard.closed(nowNanos(), connection, reason(attempt.cause())));
-      var unused = channel.close();
+      var _ = channel.close();
     }
   }
 
@@ -240,7 +240,7 @@ public final class NettyTransport<M> implements Transport<M> {
   private void accept(Channel channel) {
     var connection = new NettyConnection<M>(channel, () -> {});
     configure(channel, connection);
-    var unused = wiring.loop().register(channel);
+    var _ = wiring.loop().register(channel);
     guarded(() -> switchboard.accepted(nowNanos(), connection));
   }
 
@@ -301,14 +301,14 @@ public final class NettyTransport<M> implements Transport<M> {
             guarded(() -> switchboard.refuse(nowNanos(), connection, reason(untrusted)));
         case IOException lost -> {
           guarded(() -> switchboard.closed(nowNanos(), connection, reason(lost)));
-          var unused = context.close();
+          var _ = context.close();
         }
         case CorruptFrameException corrupt ->
             guarded(() -> switchboard.refuse(nowNanos(), connection, reason(corrupt)));
         case FrameTooLargeException tooLarge -> failures.accept(tooLarge);
         default -> {
           failures.accept(cause);
-          var unused = context.close();
+          var _ = context.close();
         }
       }
     }

@@ -63,7 +63,7 @@ class BoundedLogTest {
     WeakReference<ByteString> oldest = proposeMebibyte();
 
     for (long bytes = 0; bytes <= LogLimits.SPARE_BYTES; bytes += 1 << 20) {
-      var unused = proposeMebibyte();
+      var _ = proposeMebibyte();
     }
 
     // Only a collection shows that no queue or buffer holds the entry either. Tests run with the

@@ -118,7 +118,7 @@ class LogicUpgradeTest {
     ByteString close = new SessionUpkeep(1 << 20, open()).encode();
     OptionsGroup.await(() -> group.logged("wrote the snapshot"));
     // A later write makes the snapshot's checkpoint durable.
-    var unused = open();
+    var _ = open();
     group.stop(1);
     var released = new CompletableFuture<Void>();
     group.start(options, new SessionMachine(new SlowRestore(released)));

@@ -124,7 +124,7 @@ class SlowFollowerTest {
               new RaftCodec(),
               this,
               caughtUp::completeExceptionally);
-      var unused = transport.listen().syncUninterruptibly();
+      var _ = transport.listen().syncUninterruptibly();
     }
 
     @Override

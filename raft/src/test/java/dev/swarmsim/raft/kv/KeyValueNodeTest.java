@@ -209,7 +209,7 @@ class KeyValueNodeTest {
         }
       }
       // Returns when the election has ended.
-      var unused = client.get("a");
+      var _ = client.get("a");
     }
   }
 }

@@ -100,7 +100,7 @@ final class SoakLoad implements AutoCloseable {
             startNanos + TimeUnit.SECONDS.toNanos(i) / COMMANDS_PER_SECOND - System.nanoTime());
       }
     }
-    var unused =
+    var _ =
         CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
             .whenComplete((all, failure) -> {
               client.close();

@@ -49,7 +49,7 @@ final class SteadyLoad {
   /** Latency counts from when the record was due, so a stall counts for all that it delays. */
   private void submit(int number, long dueNanos) {
     unfinished.incrementAndGet();
-    var unused =
+    var _ =
         client
             .submit(FileLedger.record(number))
             .whenComplete((result, failure) -> {

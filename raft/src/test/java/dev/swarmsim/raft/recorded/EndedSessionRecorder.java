@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * Writes the recorded member with two ended sessions: one ends before its snapshot, and one in its
- * log. Run it like {@link SessionRecorder}, on a JDK 22 or newer, which finds that source too.
+ * log. Run it like {@link SessionRecorder}.
  */
 final class EndedSessionRecorder {
   private EndedSessionRecorder() {}

@@ -109,7 +109,7 @@ final class FileRecorder {
           RaftSettings.founder(member.id(), "swarmsim-raft-node", founders, storage)
               .withSnapshotEveryEntries(SNAPSHOT_EVERY_ENTRIES);
       var raft = settings.raft().but().entriesForSlowFollowers(0).build();
-      var unused = KeyValueNode.start(settings.withRaft(raft).toOptions(), member.name());
+      var _ = KeyValueNode.start(settings.withRaft(raft).toOptions(), member.name());
     }
     List<String> clientAddresses = founders.voters().stream().map(Member::name).toList();
     try (var client = new KeyValueClient(clientAddresses, Duration.ofSeconds(30))) {

@@ -105,7 +105,7 @@ class RecordedKeyValuesTest {
 
     void put(String key, String value) throws InterruptedException, ExecutionException {
       var command = ByteString.copyFromUtf8("put " + key + " " + value);
-      var unused = done(each -> each.server().propose(new SessionCommand.Alone(command).encode()));
+      var _ = done(each -> each.server().propose(new SessionCommand.Alone(command).encode()));
     }
 
     void assertHolds(String key, Optional<String> value)

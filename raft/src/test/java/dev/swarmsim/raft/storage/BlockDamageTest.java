@@ -185,7 +185,7 @@ class BlockDamageTest {
   @Test
   void lostLastRecordOfAnEarlierSegmentIsFound() {
     write(Last.ONE_BLOCK);
-    var unused = WriteAheadLog.open(disk, "raft", WriteAheadLog.Options.DEFAULT);
+    var _ = WriteAheadLog.open(disk, "raft", WriteAheadLog.Options.DEFAULT);
 
     assertTrue(isRejected(withBlock(older, lastAt, lastAt)));
     assertTrue(isRejected(withBlock(new byte[BLOCK_BYTES], 0, lastAt)));

@@ -118,7 +118,7 @@ class SnapshotWithoutLogTest {
     if (!restores) {
       var draft = new SnapshotStore(disk, "raft").receive(SNAPSHOT.last(), Writes.MEMBERS, 0);
       draft.clear();
-      var unused = draft.append(SNAPSHOT.data());
+      var _ = draft.append(SNAPSHOT.data());
       draft.commit();
     }
     opened.log().write(persist(SNAPSHOT));

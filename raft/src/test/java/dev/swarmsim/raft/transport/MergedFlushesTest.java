@@ -33,6 +33,6 @@ class MergedFlushesTest {
   }
 
   private void send(int bytes) {
-    var unused = channel.pipeline().writeAndFlush(Unpooled.wrappedBuffer(new byte[bytes]));
+    var _ = channel.pipeline().writeAndFlush(Unpooled.wrappedBuffer(new byte[bytes]));
   }
 }

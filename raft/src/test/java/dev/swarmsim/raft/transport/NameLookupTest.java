@@ -50,7 +50,7 @@ class NameLookupTest {
 
   @Test
   void channelThatIsClosedMeanwhileStaysClosed() {
-    var unused = channel.connect(NAME);
+    var _ = channel.connect(NAME);
 
     channel.close().syncUninterruptibly();
     elsewhere.remove().run();

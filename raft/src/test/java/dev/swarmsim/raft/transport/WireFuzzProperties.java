@@ -76,7 +76,7 @@ class WireFuzzProperties {
     }
     assertTrue(rejections <= 1, "refused " + rejections + " times");
     channel.releaseInbound();
-    var unused = channel.close();
+    var _ = channel.close();
   }
 
   private static byte[] message(Random random) {

@@ -22,7 +22,7 @@ final class AllocationQueue {
     if (waiting.remove(id) && waiting.isEmpty()) {
       blocked.remove(group);
     }
-    open.computeIfAbsent(group, unused -> new TreeSet<>()).add(id);
+    open.computeIfAbsent(group, _ -> new TreeSet<>()).add(id);
   }
 
   /** Returns whether any object is ready for an attempt. */

@@ -114,7 +114,7 @@ final class NetworkAllocator {
       }
       ids.add(id);
     }
-    return ids;
+    return List.copyOf(ids);
   }
 
   private static List<Integer> ids(Driver driver) {

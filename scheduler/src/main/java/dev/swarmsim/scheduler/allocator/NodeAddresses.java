@@ -55,7 +55,7 @@ final class NodeAddresses {
   void restore(Node node) {
     for (NetworkAttachment attachment : node.getAttachmentsList()) {
       for (String address : attachment.getAddressesList()) {
-        var unused = addresses.allocateAddress(attachment.getNetwork().getId(), address);
+        var _ = addresses.allocateAddress(attachment.getNetwork().getId(), address);
       }
     }
   }

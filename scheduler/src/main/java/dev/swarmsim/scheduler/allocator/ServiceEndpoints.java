@@ -31,7 +31,7 @@ final class ServiceEndpoints {
   void restore(Service service) {
     ports.restore(service.getEndpoint());
     for (VirtualIp vip : service.getEndpoint().getVirtualIpsList()) {
-      var unused = addresses.allocateAddress(vip.getNetworkId(), vip.getAddress());
+      var _ = addresses.allocateAddress(vip.getNetworkId(), vip.getAddress());
     }
   }
 

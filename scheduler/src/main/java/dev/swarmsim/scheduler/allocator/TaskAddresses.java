@@ -34,7 +34,7 @@ final class TaskAddresses {
   void restore(Task task) {
     for (NetworkAttachment attachment : task.getNetworksList()) {
       for (String address : attachment.getAddressesList()) {
-        var unused = addresses.allocateAddress(attachment.getNetwork().getId(), address);
+        var _ = addresses.allocateAddress(attachment.getNetwork().getId(), address);
       }
     }
   }

@@ -54,7 +54,7 @@ final class TaskSpecRules {
   /** Validates constraints. As in Docker, these errors have the code "unknown". */
   private static void checkConstraints(List<String> constraints) {
     try {
-      var unused = Constraint.parse(constraints);
+      var _ = Constraint.parse(constraints);
     } catch (ConstraintException malformed) {
       throw new ControlException(ControlError.Code.UNKNOWN, malformed.getMessage());
     }

@@ -85,7 +85,7 @@ final class AssignmentSet {
       return false;
     }
     changes.put(taskId, Optional.empty());
-    var unused = releasePayloads(before);
+    var _ = releasePayloads(before);
     return true;
   }
 

@@ -28,7 +28,7 @@ final class PayloadSet<T> {
 
   /** Records that a task uses the payload. */
   void use(String taskId, String id) {
-    var known = users.computeIfAbsent(id, unused -> new TreeSet<>());
+    var known = users.computeIfAbsent(id, _ -> new TreeSet<>());
     if (known.isEmpty()) {
       changes.put(id, true);
     }

@@ -127,7 +127,7 @@ public final class PlacementExplainer {
     }
     List<BranchShare> shares = new ArrayList<>();
     share(PreferenceTree.of(nodes, task), groupSize(task), new FilterPipeline(task), shares);
-    return shares;
+    return List.copyOf(shares);
   }
 
   /** Returns how many tasks would be placed together with this one, itself included. */

@@ -56,7 +56,7 @@ public final class TaskForecast {
         blocked.add(explain(unplaced, certain ? before : after, lost, certain));
       }
     }
-    return blocked;
+    return List.copyOf(blocked);
   }
 
   private static NodeSet withNodesDown(StoreView view, Set<String> lost) {

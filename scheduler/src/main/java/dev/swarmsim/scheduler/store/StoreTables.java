@@ -83,7 +83,7 @@ final class StoreTables implements StoreView {
 
   /** Inserts an object of a snapshot. */
   <T> void put(ObjectKind<T> kind, T object) {
-    var unused = put(kind, kind.id(object), nameKey(kind, object), object);
+    var _ = put(kind, kind.id(object), nameKey(kind, object), object);
   }
 
   /** Inserts or replaces an object and returns the previous one, if any. */

@@ -100,7 +100,7 @@ class MeshTest {
   @Test
   void removedTaskIsSkipped() {
     var mesh = new RoutingMesh();
-    var unused = mesh.next(List.of(published(1), published(2), published(3)), Protocol.TCP, 8080);
+    var _ = mesh.next(List.of(published(1), published(2), published(3)), Protocol.TCP, 8080);
 
     assertEquals(
         3, mesh.next(List.of(published(1), published(3)), Protocol.TCP, 8080).get().getSlot());

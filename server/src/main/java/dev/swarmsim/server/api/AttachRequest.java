@@ -102,7 +102,7 @@ record AttachRequest(EngineCall call, boolean webSocket, String keys) {
             reader,
             typing::type,
             closes ? typing::end : outlet::end,
-            Optional.of(new DetachKeys(keys, outlet::end)).filter(unused -> terminal)));
+            Optional.of(new DetachKeys(keys, outlet::end)).filter(_ -> terminal)));
     return typing;
   }
 

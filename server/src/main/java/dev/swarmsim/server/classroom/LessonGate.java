@@ -70,7 +70,7 @@ final class LessonGate {
     String now = world.id() + " " + play.stepNumber() + " " + play.phase();
     if (!now.equals(seen)) {
       seen = now;
-      CompletableFuture<?> unused = StoredSwarm.markTime(world);
+      var _ = StoredSwarm.markTime(world);
     }
     // A swarm that differs from the lesson's assumptions says nothing about the question.
     play.result()

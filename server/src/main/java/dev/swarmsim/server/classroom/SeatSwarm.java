@@ -237,7 +237,7 @@ final class SeatSwarm {
     var response = new CompletableFuture<HttpResponse>();
     var entry = new Pending(request.path(), response);
     pending.add(entry);
-    CompletableFuture<?> unused =
+    var _ =
         built
             .thenCompose(done ->
                 running
@@ -275,7 +275,7 @@ final class SeatSwarm {
     held.retainAll(worlds());
     for (LiveWorld live : worlds()) {
       // On the world's thread, so that it follows the student's earlier requests.
-      CompletableFuture<?> unused =
+      var _ =
           live.enterAsync(stage -> {
             if (pause && live.speed() > 0) {
               held.add(live);
@@ -287,7 +287,7 @@ final class SeatSwarm {
           });
     }
     if (pause) {
-      CompletableFuture<?> unused = markTime();
+      var _ = markTime();
     }
   }
 
@@ -310,7 +310,7 @@ final class SeatSwarm {
   /** Returns all branches that run faster than real time to real time. */
   void slowDown() {
     for (LiveWorld live : worlds()) {
-      CompletableFuture<?> unused = live.enterAsync(stage -> live.speed(Math.min(1, live.speed())));
+      var _ = live.enterAsync(stage -> live.speed(Math.min(1, live.speed())));
     }
   }
 

@@ -213,7 +213,7 @@ public final class ClientNetwork {
     }
     listener.opened(stream);
     // A client that has left meanwhile is never connected.
-    CompletableFuture<?> unused =
+    var _ =
         stream
             .client()
             .copy()

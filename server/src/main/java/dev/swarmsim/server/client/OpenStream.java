@@ -64,7 +64,7 @@ public final class OpenStream implements HttpResponse.BodyWriter {
     cut = true;
     held.clear();
     heldBytes = 0;
-    CompletableFuture<?> unused = client.thenAccept(close);
+    var _ = client.thenAccept(close);
   }
 
   private synchronized void send(int bytes, Consumer<HttpResponse.BodyWriter> action) {

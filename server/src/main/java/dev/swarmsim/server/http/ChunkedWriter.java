@@ -28,7 +28,7 @@ final class ChunkedWriter implements HttpResponse.BodyWriter {
     this.queue =
         new SendQueue(channel, maxBufferedBytes, budget, SLICE_BYTES, DefaultHttpContent::new);
     this.afterEnd = afterEnd;
-    var unused = channel.closeFuture().addListener(onClose);
+    var _ = channel.closeFuture().addListener(onClose);
   }
 
   @Override
@@ -47,7 +47,7 @@ final class ChunkedWriter implements HttpResponse.BodyWriter {
         LastHttpContent.EMPTY_LAST_CONTENT,
         written -> {
           finished.complete(null);
-          var unused = channel.closeFuture().removeListener(onClose);
+          var _ = channel.closeFuture().removeListener(onClose);
           if (written.isSuccess()) {
             afterEnd.run();
           }
@@ -66,6 +66,6 @@ final class ChunkedWriter implements HttpResponse.BodyWriter {
 
   @Override
   public void onClose(Runnable action) {
-    CompletableFuture<?> unused = finished.thenRun(action);
+    var _ = finished.thenRun(action);
   }
 }

@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Handles the requests of one connection in order, each after the previous response is written.
@@ -93,7 +92,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
       return;
     }
     Runnable free = received.take();
-    CompletableFuture<?> unused =
+    var _ =
         handler
             .handle(read)
             .whenComplete((response, failure) -> free.run())
@@ -169,7 +168,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
         }
       }
       case HttpResponse.HangUp gone -> {
-        var unused = context.close();
+        var _ = context.close();
       }
     }
   }
@@ -196,7 +195,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     }
     Runnable release =
         budget.hold(context.channel(), Objects.requireNonNullElse(body.unwrap(), body), length);
-    var unused =
+    var _ =
         context
             .writeAndFlush(message)
             .addListener(written -> {
@@ -231,7 +230,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     if (!keepAlive) {
       head.headers().set(CONNECTION, HttpHeaderValues.CLOSE);
     }
-    var unused = context.writeAndFlush(head);
+    var _ = context.writeAndFlush(head);
     var writer =
         new ChunkedWriter(
             context.channel(),
@@ -250,7 +249,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     if (event instanceof IdleStateEvent && !responding) {
-      var unused = context.close();
+      var _ = context.close();
     }
   }
 
@@ -258,7 +257,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     boolean gone = cause instanceof IOException || cause instanceof ChannelException;
     if (responding || gone) {
-      var unused = context.close();
+      var _ = context.close();
     } else if (cause instanceof TooLongFrameException) {
       respond(context, HttpResponse.text(413, "request body too large"), Framing.LAST);
     } else {

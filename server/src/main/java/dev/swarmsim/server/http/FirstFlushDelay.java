@@ -13,7 +13,7 @@ final class FirstFlushDelay extends ChannelOutboundHandlerAdapter {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    var unused =
+    var _ =
         context
             .executor()
             .schedule(

@@ -174,7 +174,7 @@ public final class HttpServer implements AutoCloseable {
                 buffers.ifPresent(channel.config()::setAllocator);
                 // The group also contains the server channel.
                 if (channels.size() > limits.connections()) {
-                  var unused = channel.close();
+                  var _ = channel.close();
                   return;
                 }
                 channels.add(channel);

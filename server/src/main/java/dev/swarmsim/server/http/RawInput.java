@@ -13,7 +13,6 @@ import java.nio.charset.CodingErrorAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -46,7 +45,7 @@ final class RawInput extends SimpleChannelInboundHandler<ByteBuf> {
     early.forEach(text -> deliver(subscriber, text));
     early.clear();
     if (isPolled()) {
-      var unused = channel.read();
+      var _ = channel.read();
     }
   }
 
@@ -68,15 +67,15 @@ final class RawInput extends SimpleChannelInboundHandler<ByteBuf> {
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
     if (isPolled()) {
-      var unused = context.executor().schedule(this::poll, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = context.executor().schedule(this::poll, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
   private synchronized void poll() {
     if (bufferedChars <= MAX_BUFFERED_CHARS) {
-      var unused = channel.read();
+      var _ = channel.read();
     } else {
-      var unused = channel.eventLoop().schedule(this::poll, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = channel.eventLoop().schedule(this::poll, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -90,8 +89,7 @@ final class RawInput extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   private void deliver(HttpResponse.InputListener subscriber, Optional<String> text) {
-    CompletableFuture<?> unused =
-        subscriber.receive(text).whenComplete((used, failure) -> count(-length(text)));
+    var _ = subscriber.receive(text).whenComplete((used, failure) -> count(-length(text)));
   }
 
   private static int length(Optional<String> text) {
@@ -114,7 +112,7 @@ final class RawInput extends SimpleChannelInboundHandler<ByteBuf> {
     all.flip();
     CharBuffer text = CharBuffer.allocate(all.remaining() + 1);
     // A multi-byte character may span two reads; keep its first bytes for the next one.
-    var unused = decoder.decode(all, text, false);
+    var _ = decoder.decode(all, text, false);
     rest = all.slice();
     if (text.flip().hasRemaining()) {
       receive(Optional.of(text.toString()));
@@ -130,6 +128,6 @@ final class RawInput extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    var unused = context.close();
+    var _ = context.close();
   }
 }

@@ -25,7 +25,7 @@ final class RequestTimeout extends ChannelInboundHandlerAdapter {
               .executor()
               .schedule(
                   () -> {
-                    var unused = context.close();
+                    var _ = context.close();
                   },
                   timeoutMillis,
                   TimeUnit.MILLISECONDS);

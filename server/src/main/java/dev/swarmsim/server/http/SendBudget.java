@@ -59,7 +59,7 @@ final class SendBudget {
     }
     var hold = new Hold(channel, data, bytes);
     for (Channel slow : add(hold)) {
-      var unused = slow.close();
+      var _ = slow.close();
     }
     return hold;
   }

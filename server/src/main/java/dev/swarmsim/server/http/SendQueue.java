@@ -59,7 +59,7 @@ final class SendQueue {
     this.budget = budget;
     this.sliceBytes = sliceBytes;
     this.framing = framing;
-    var unused = channel.closeFuture().addListener(onClose);
+    var _ = channel.closeFuture().addListener(onClose);
   }
 
   void add(byte[] bytes) {
@@ -94,14 +94,14 @@ final class SendQueue {
               Collections.emptyIterator(),
               () -> {
                 var ignored = channel.closeFuture().removeListener(onClose);
-                var unused = channel.writeAndFlush(last).addListener(written);
+                var _ = channel.writeAndFlush(last).addListener(written);
               }));
     }
   }
 
   void abort() {
     ended.set(true);
-    var unused = channel.close();
+    var _ = channel.close();
   }
 
   private void enqueue(Part part) {
@@ -132,7 +132,7 @@ final class SendQueue {
       writing = !write.isDone();
       if (writing) {
         Runnable release = budget.hold(channel, write, bytes);
-        var unused =
+        var _ =
             write.addListener(written -> {
               release.run();
               writing = false;

@@ -43,7 +43,7 @@ final class Upgrade {
             Unpooled.EMPTY_BUFFER);
     response.headers().forEach((name, value) -> head.headers().set(name, value));
     head.headers().set(CONTENT_TYPE, response.contentType());
-    var unused = context.writeAndFlush(head);
+    var _ = context.writeAndFlush(head);
     // SPDY is binary, so each byte becomes one character.
     boolean binary =
         response.headers().values().stream().anyMatch(value -> value.startsWith("SPDY/"));

@@ -122,7 +122,7 @@ final class UploadSpooler extends ChannelInboundHandlerAdapter {
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE)));
     if (HttpUtil.is100ContinueExpected(start)) {
-      var unused =
+      var _ =
           context.writeAndFlush(
               new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
     }
@@ -142,7 +142,7 @@ final class UploadSpooler extends ChannelInboundHandlerAdapter {
     try {
       checkSize(after);
       while (chunk.content().isReadable()) {
-        var unused = chunk.content().readBytes(spool.file(), chunk.content().readableBytes());
+        var _ = chunk.content().readBytes(spool.file(), chunk.content().readableBytes());
       }
     } finally {
       chunk.release();
@@ -163,7 +163,7 @@ final class UploadSpooler extends ChannelInboundHandlerAdapter {
     timeout.stop();
     receiving = Optional.empty();
     decoding = true;
-    var unused =
+    var _ =
         CompletableFuture.supplyAsync(spool::decode, Thread::startVirtualThread)
             .whenCompleteAsync(
                 (request, failure) -> {

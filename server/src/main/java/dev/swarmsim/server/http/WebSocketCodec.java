@@ -40,9 +40,9 @@ final class WebSocketCodec extends MessageToMessageCodec<WebSocketFrame, ByteBuf
   @Override
   protected void decode(ChannelHandlerContext context, WebSocketFrame frame, List<Object> out) {
     if (frame instanceof CloseWebSocketFrame) {
-      var unused = context.writeAndFlush(frame.retain()).addListener(ChannelFutureListener.CLOSE);
+      var _ = context.writeAndFlush(frame.retain()).addListener(ChannelFutureListener.CLOSE);
     } else if (frame instanceof PingWebSocketFrame) {
-      var unused = context.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
+      var _ = context.writeAndFlush(new PongWebSocketFrame(frame.content().retain()));
     } else if (!(frame instanceof PongWebSocketFrame)) {
       out.add(frame.content().retain());
     }

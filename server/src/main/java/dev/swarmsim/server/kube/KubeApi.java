@@ -72,7 +72,7 @@ public final class KubeApi implements HttpHandler {
               .filter(process -> cluster.reachesApi(PacketFilters.OUTSIDE, node))
               .ifPresentOrElse(
                   process -> {
-                    CompletableFuture<?> unused = response.thenRun(process.onExit(hangUp));
+                    var _ = response.thenRun(process.onExit(hangUp));
                     process.serve(
                         server -> guarded(response, () -> route(process, server, http, response)));
                   },
@@ -252,7 +252,7 @@ public final class KubeApi implements HttpHandler {
             .ifPresent(nanos -> {
               Runnable cancel =
                   process.timers().after(nanos, () -> respond.accept(ApiServer.timeout()));
-              CompletableFuture<?> unused = response.thenRun(cancel);
+              var _ = response.thenRun(cancel);
             });
         server.handle(request, respond);
       }

@@ -89,7 +89,7 @@ record PortForward(ApiServerProcess process, Tree pod) implements SpdyTunnel.Tar
                         .formatted(connection.port(), pod.name(), pod.uid(), error));
           }
         };
-    var unused =
+    var _ =
         process
             .streams()
             .open(

@@ -26,6 +26,7 @@ public final class LiveTask {
   private final ScenarioSpec scenario;
   private final Ledger expectations = new Ledger();
   private final Optional<ExercisePlay> exercise;
+  private Optional<ExpectationWatch> watch = Optional.empty();
 
   /** Schedules the steps of a stage. An exercise runs to its start here. */
   LiveTask(SimStage stage) {
@@ -36,12 +37,13 @@ public final class LiveTask {
       stage.runTo(Math.max(stage.nowNanos(), scenario.exercise().get().startNanos()));
     } else if (stage.beganNanos() == 0) {
       Instants instants = stage.cluster().infrastructure().queue().instants();
-      var unused =
-          new ExpectationWatch(
-              stage.cluster(),
-              expectations,
-              scenario,
-              (nanos, action) -> instants.atEndOf(Math.max(nanos, stage.nowNanos()), action));
+      watch =
+          Optional.of(
+              new ExpectationWatch(
+                  stage.cluster(),
+                  expectations,
+                  scenario,
+                  (nanos, action) -> instants.atEndOf(Math.max(nanos, stage.nowNanos()), action)));
     }
     this.exercise = scenario.exercise().map(task -> new ExercisePlay(stage, task));
   }
@@ -58,7 +60,7 @@ public final class LiveTask {
 
   private JsonObject describeClaims(JsonObject task) {
     var goals = new ArrayList<Object>();
-    List<CheckResult> results = expectations.results();
+    List<CheckResult> results = watch.map(ExpectationWatch::results).orElse(List.of());
     for (int i = 0; i < results.size(); i++) {
       CheckResult result = results.get(i);
       Claim claim = scenario.expect().claims().get(i);
@@ -66,7 +68,7 @@ public final class LiveTask {
           switch (result.outcome()) {
             case HELD -> "met";
             case BROKEN -> "lost";
-            case UNDECIDED -> "open";
+            case UNDECIDED -> expectations.open(i) ? "open" : "untested";
           };
       String values = expectations.open(i) ? claim.that().explain(stage.facts()) : result.detail();
       JsonObject goal = goal(result.name(), state, values);

@@ -99,7 +99,7 @@ final class WorldLoop {
       // Run due events first, so that a replay can insert the task at the same position.
       // The clock rests between turns, so it is moved up to the next event.
       runEvents(Math.max(stage.nowNanos(), Math.min(pacer.dueNanos(), stage.nextNanos())));
-      CompletableFuture<?> unused =
+      var _ =
           execute(task)
               .whenComplete((result, error) -> {
                 if (error == null) {
@@ -226,7 +226,7 @@ final class WorldLoop {
   }
 
   void onClose(Runnable callback) {
-    CompletableFuture<?> unused = closing.thenRun(callback);
+    var _ = closing.thenRun(callback);
   }
 
   /** Stops the world and drops pending tasks. */

@@ -93,7 +93,7 @@ final class SecretPlaceholders {
   }
 
   private int number(String name, String value) {
-    return numbers.computeIfAbsent(new NamedValue(name, value), unused -> numbers.size() + 1);
+    return numbers.computeIfAbsent(new NamedValue(name, value), _ -> numbers.size() + 1);
   }
 
   /** Returns the placeholders of all passwords, and of the clients' values that a text hides. */

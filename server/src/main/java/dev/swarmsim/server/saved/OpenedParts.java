@@ -137,6 +137,7 @@ final class OpenedParts {
             .files(new ScenarioFiles(files, Optional.empty()))
             .workload(opened.workload())
             .liveness(opened.liveness())
+            .provisos(opened.provisos())
             .verdict(opened.verdict());
     if (!opened.expect().equals(Expectations.none())
         || hasLaterSteps

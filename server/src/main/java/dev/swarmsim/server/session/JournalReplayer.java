@@ -14,7 +14,6 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -131,7 +130,7 @@ final class JournalReplayer {
     /** Sends input to the stream; empty for end of input. */
     void send(Optional<String> text) {
       for (HttpResponse.InputListener listener : inputListeners) {
-        CompletableFuture<?> unused = listener.receive(text);
+        var _ = listener.receive(text);
       }
     }
 
@@ -289,7 +288,7 @@ final class JournalReplayer {
     SessionLine.Call call = recorded.call();
     boolean diverged = comparison.diverged();
     recorded.updated().ifPresent(object -> updates.merge(object, call.number(), Math::max));
-    CompletableFuture<?> unused =
+    var _ =
         world
             .endpoint(call.endpoint())
             .handle(diverged ? translated(recorded) : call.request())

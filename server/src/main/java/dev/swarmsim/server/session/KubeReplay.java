@@ -220,7 +220,7 @@ final class KubeReplay {
     if (!reads && recorded.succeeded()) {
       unsettled.put(recorded.call().number(), pending);
     } else {
-      CompletableFuture<?> unused = pending.thenAccept(now -> onResponse.accept(recorded, now));
+      var _ = pending.thenAccept(now -> onResponse.accept(recorded, now));
     }
   }
 
@@ -265,7 +265,7 @@ final class KubeReplay {
       return;
     }
     // It stays in the API server, and is stored if a later step brings the quorum back.
-    CompletableFuture<?> unused = pending.thenAccept(late -> onResponse.accept(recorded, late));
+    var _ = pending.thenAccept(late -> onResponse.accept(recorded, late));
   }
 
   private boolean await(CompletableFuture<?> response, long limitNanos) {

@@ -60,7 +60,7 @@ public final class RecordingHandler implements HttpHandler {
             pieces.contentType(),
             pieces.headers(),
             writer -> {
-              CompletableFuture<?> unused =
+              var _ =
                   world.enter(stage -> {
                     journal.opened(number, stage);
                     var recorded = new RecordingWriter(number, writer, world, journal);

@@ -5,7 +5,6 @@ import dev.swarmsim.server.live.LiveWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -40,7 +39,7 @@ final class RecordingWriter implements HttpResponse.BodyWriter {
 
   /** Called on the connection's thread. */
   private void closed() {
-    CompletableFuture<?> unused =
+    var _ =
         world.enter(stage -> {
           journal.disconnected(number, stage, ended ? Optional.empty() : Optional.of(streamed));
           disconnected = true;
@@ -72,7 +71,7 @@ final class RecordingWriter implements HttpResponse.BodyWriter {
       return;
     }
     ended = true;
-    CompletableFuture<?> unused =
+    var _ =
         world.enter(stage -> {
           journal.ended(number, stage, streamed);
           return null;

@@ -287,7 +287,7 @@ final class Baseline {
         }
       }
     }
-    return all;
+    return List.copyOf(all);
   }
 
   private static Deviation different(Field field, String how) {

@@ -114,6 +114,9 @@ final class ProgramRun {
         play(times[i], lastPhase ? scenario.endsNanos() : times[i + 1]);
       }
     }
+    if (deviations.isEmpty() && setup.baseline().isEmpty()) {
+      doubt = cluster.ask(stage -> expectations.untested());
+    }
     cluster.live().violations().first().stream()
         .findFirst()
         .ifPresent(broken -> {

@@ -2,14 +2,19 @@ package dev.swarmsim.server.sweep;
 
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The expectations of a swept scenario. Its time advances from rest to rest, since the program
@@ -21,15 +26,26 @@ final class RestExpectations {
   private final Ledger ledger = new Ledger();
   private final List<Claim> awaited = new ArrayList<>();
   private final SimCluster cluster;
+  private final List<StatedClaim> claims;
+  private final ConditionSubjects subjects;
+
+  /** The lines of the claims that may go untested. */
+  private final Set<Integer> optional = new HashSet<>();
 
   RestExpectations(SimCluster cluster, ScenarioSpec scenario) {
     this.cluster = cluster;
+    this.claims = scenario.statedClaims().stream().filter(one -> !one.mayBeUntested()).toList();
+    scenario.statedClaims().stream()
+        .filter(StatedClaim::mayBeUntested)
+        .forEach(one -> optional.add(one.claim().line()));
+    this.subjects =
+        ConditionSubjects.of(cluster, claims.stream().map(one -> one.claim().that()).toList());
     var watched = new ArrayList<Claim>();
     for (Claim claim : scenario.expect().claims()) {
       (claim.form() == Claim.Form.EVENTUALLY ? awaited : watched).add(claim);
     }
     ScenarioSpec rest = scenario.but().expect(scenario.expect().withClaims(watched)).build();
-    var unused = new ExpectationWatch(cluster, ledger, rest, scenarioTime::at);
+    var _ = new ExpectationWatch(cluster, ledger, rest, scenarioTime::at);
   }
 
   /** Advances to the scenario's time of a rest, and returns the expectations that have not held. */
@@ -45,8 +61,21 @@ final class RestExpectations {
         results.add(now);
       }
     }
+    results.removeIf(result ->
+        optional.contains(result.line()) && result.outcome() != CheckResult.Outcome.BROKEN);
     results.removeIf(
         result -> result.timeNanos().isEmpty() || result.outcome() == CheckResult.Outcome.HELD);
     return results;
+  }
+
+  /** Describes an expectation whose subject has never existed, if there is one. */
+  Optional<String> untested() {
+    return claims.stream()
+        .flatMap(one ->
+            subjects
+                .missingIn(one.claim().that())
+                .map(why -> "\"%s\" was not tested: %s".formatted(one.title(), why))
+                .stream())
+        .findFirst();
   }
 }

@@ -113,6 +113,9 @@ public final class Sweep {
 
   private SweepResult sweep(Progress progress) throws InterruptedException {
     RunOutcome first = firstRun();
+    if (first.doubt().isPresent()) {
+      return undecided("Even without a fault, " + first.doubt().get() + ".", List.of(), first);
+    }
     first.obstacles().forEach(clause -> notes.add("Even without a fault, " + clause));
     List<RunOutcome> clean = withOtherSeeds(first);
     if (!disagreements(clean).isEmpty() && jobs > 1) {

@@ -148,7 +148,7 @@ final class SweptCluster implements AutoCloseable {
   }
 
   void run(Consumer<SimStage> task) {
-    var unused =
+    var _ =
         ask(stage -> {
           task.accept(stage);
           return true;
@@ -241,7 +241,7 @@ final class SweptCluster implements AutoCloseable {
 
   /** Starts a step of the scenario through the journal. */
   void startStep(int index) {
-    var unused =
+    var _ =
         world
             .endpoint(EndpointName.CONTROL)
             .handle(

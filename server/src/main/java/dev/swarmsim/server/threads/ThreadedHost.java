@@ -20,7 +20,7 @@ public final class ThreadedHost implements WorldHost {
 
   @Override
   public void completeAfter(CompletableFuture<Void> future, long millis) {
-    CompletableFuture<?> unused = future.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
+    var _ = future.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
   }
 
   private static final class WorldThread implements Driver {

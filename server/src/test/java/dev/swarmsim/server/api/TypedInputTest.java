@@ -7,7 +7,6 @@ import dev.swarmsim.simulator.engine.ExecReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests the input that a client sends to a simulated process. */
@@ -25,9 +24,9 @@ class TypedInputTest {
             Optional.empty());
 
     for (int i = 0; i < 4; i++) {
-      CompletableFuture<?> unused = input.receive(Optional.of("x".repeat(500_000)));
+      var _ = input.receive(Optional.of("x".repeat(500_000)));
     }
-    CompletableFuture<?> unused = input.receive(Optional.empty());
+    var _ = input.receive(Optional.empty());
 
     assertEquals(
         List.of(

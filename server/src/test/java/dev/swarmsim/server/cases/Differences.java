@@ -32,7 +32,7 @@ record Differences(SortedMap<String, SortedMap<Integer, String>> byCase) {
       String[] parts = line.strip().split(": ", 2);
       for (String number : parts[1].split(" ", -1)) {
         byCase
-            .computeIfAbsent(parts[0], ignored -> new TreeMap<>())
+            .computeIfAbsent(parts[0], _ -> new TreeMap<>())
             .put(Integer.parseInt(number), reason);
       }
     }
@@ -56,8 +56,8 @@ record Differences(SortedMap<String, SortedMap<Integer, String>> byCase) {
     byCase.forEach((name, differences) ->
         differences.forEach((number, reason) ->
             byReason
-                .computeIfAbsent(reason, ignored -> new TreeMap<>())
-                .computeIfAbsent(name, ignored -> new ArrayList<>())
+                .computeIfAbsent(reason, _ -> new TreeMap<>())
+                .computeIfAbsent(name, _ -> new ArrayList<>())
                 .add(number)));
     var text =
         new StringBuilder(

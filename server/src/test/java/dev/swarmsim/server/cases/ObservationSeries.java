@@ -21,12 +21,12 @@ final class ObservationSeries {
 
   /** The simulation's output at one time. */
   void simulated(String node, List<String> words, String shown) {
-    rows.computeIfAbsent(key(node, words), ignored -> new TreeSet<>()).addAll(rowsOf(shown));
+    rows.computeIfAbsent(key(node, words), _ -> new TreeSet<>()).addAll(rowsOf(shown));
   }
 
   /** A recorded observation, and its index among the outcomes. */
   void recorded(String node, List<String> words, int place) {
-    places.computeIfAbsent(key(node, words), ignored -> new ArrayList<>()).add(place);
+    places.computeIfAbsent(key(node, words), _ -> new ArrayList<>()).add(place);
   }
 
   /** A change ends all series. Observations without a single match may still match as a series. */

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -179,7 +180,12 @@ class RealKubectlTest {
   }
 
   private void compare(String line, String real, String ours) {
-    comparisons.add(() -> assertEquals(masked(real), masked(ours), line));
+    // The real kubectl keeps the containers in a map of Go, whose order is random.
+    UnaryOperator<String> order =
+        line.contains("--all-containers")
+            ? output -> output.lines().sorted().collect(Collectors.joining("\n"))
+            : output -> output;
+    comparisons.add(() -> assertEquals(order.apply(masked(real)), order.apply(masked(ours)), line));
   }
 
   /**

@@ -58,7 +58,7 @@ final class TypedSession {
 
   /** Sends a request, and lets time pass. */
   void send(String endpoint, String path, String body, long nanos) {
-    var unused =
+    var _ =
         world
             .endpoint(endpoint)
             .handle(

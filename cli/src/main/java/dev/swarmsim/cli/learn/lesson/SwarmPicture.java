@@ -101,7 +101,7 @@ final class SwarmPicture {
     } else if (!node.manager()) {
       content.add("no task");
     }
-    return content;
+    return List.copyOf(content);
   }
 
   /** Truncates or pads text to a length. */

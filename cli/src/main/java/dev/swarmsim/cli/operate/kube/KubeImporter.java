@@ -132,7 +132,7 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
   private static ClusterCapture saved(SavedInput input, HiddenValues key, Runnable progress) {
     var collector = new ClusterCollector(key);
     var modified = new TreeSet<>(List.of(Instant.EPOCH));
-    var unused =
+    var _ =
         input.anyMatch(text -> {
           if (text.named() || KubectlOutput.mayBeIn(text.head())) {
             collector.read(text.name(), text.named(), text.content(), progress);

@@ -99,7 +99,7 @@ final class AnswerText {
       }
       parts.add(next.group(1));
     }
-    return parts;
+    return List.copyOf(parts);
   }
 
   private static Optional<String> scenarioOf(String link) {

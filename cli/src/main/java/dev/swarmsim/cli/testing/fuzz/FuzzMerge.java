@@ -6,7 +6,6 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.report.CampaignReport;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
-import dev.swarmsim.simulator.campaign.JudgedRun;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.RunSet;
@@ -14,6 +13,7 @@ import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.campaign.ShardPlan;
 import dev.swarmsim.simulator.campaign.ShardStatus;
+import dev.swarmsim.simulator.campaign.TestedRun;
 import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,10 +91,10 @@ final class FuzzMerge {
     }
 
     @Override
-    public void run(JudgedRun run, Build build) {
+    public void run(TestedRun run, Build build) {
       runs++;
       if (seen.add(run.result().scenario(), run.result().seed())) {
-        tally.addJudged(run);
+        tally.addTested(run);
         stored.add(build, 1);
       }
     }

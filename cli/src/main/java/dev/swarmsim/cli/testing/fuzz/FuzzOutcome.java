@@ -78,7 +78,7 @@ record FuzzOutcome(
       return ExitCode.CHECK_FAILED;
     }
     // A missing run may be a failure.
-    return tally.runs(Verdict.UNKNOWN) > 0 || runsAreMissing
+    return tally.runs(Verdict.UNKNOWN) > 0 || runsAreMissing || !tally.untested().isEmpty()
         ? ExitCode.UNDECIDED
         : ExitCode.SUCCESS;
   }

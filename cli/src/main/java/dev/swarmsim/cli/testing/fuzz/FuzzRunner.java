@@ -10,13 +10,13 @@ import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.campaign.Campaign;
 import dev.swarmsim.simulator.campaign.CampaignStopReason;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
-import dev.swarmsim.simulator.campaign.JudgedRun;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.campaign.StopRules;
+import dev.swarmsim.simulator.campaign.TestedRun;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -143,7 +143,8 @@ final class FuzzRunner {
         scenarios.add(scenario);
       } catch (ScenarioException invalid) {
         throw new UserErrorException(
-            ExitCode.INVALID_SCENARIO, invalid.problems().getFirst().render().stripTrailing());
+            ExitCode.INVALID_SCENARIO,
+            invalid.problems().getFirst().render().stripTrailing().replaceFirst("^error: ", ""));
       }
     }
     return scenarios;
@@ -204,9 +205,9 @@ final class FuzzRunner {
     }
 
     @Override
-    public void run(JudgedRun run, Build build) {
+    public void run(TestedRun run, Build build) {
       if (campaign.skip(run.result())) {
-        tally.addJudged(run);
+        tally.addTested(run);
         stored.add(build, 1);
       }
     }
@@ -230,7 +231,7 @@ final class FuzzRunner {
     }
   }
 
-  private CampaignStopReason play(Campaign campaign, Consumer<JudgedRun> kept) {
+  private CampaignStopReason play(Campaign campaign, Consumer<TestedRun> kept) {
     progress.start(campaign.size(), plan.timeNanos());
     ExecutorService threads = Executors.newFixedThreadPool(plan.jobs());
     try {
@@ -239,8 +240,8 @@ final class FuzzRunner {
           plan.jobs(),
           run -> {
             kept.accept(run);
-            tally.addJudged(run);
-            fresh.addJudged(run);
+            tally.addTested(run);
+            fresh.addTested(run);
             progress.ran(tally, fresh);
           });
     } catch (InterruptedException stopped) {

@@ -34,7 +34,7 @@ class RedactedDiagramTest {
   void noValueEntersThroughCommandsOutputOrLogEntries() throws ScenarioException {
     ScenarioSpec run = Orchestrators.parser().read("private", RUN);
     var open = new DiagramRecorder(0);
-    var unused = ScenarioRun.run(run, RunSettings.DEFAULT.watchedBy(open));
+    var _ = ScenarioRun.run(run, RunSettings.DEFAULT.watchedBy(open));
 
     String redacted = RedactedDiagram.record(run);
 

@@ -16,6 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FuzzCommandTest {
   @TempDir private Path directory;
@@ -53,6 +55,61 @@ class FuzzCommandTest {
     assertEquals(ExitCode.SUCCESS, result.exitCode());
     assertTrue(result.out().startsWith("3 runs in "), result.out());
     Golden.check("campaign.txt", result.out().substring(result.out().indexOf('\n') + 1));
+  }
+
+  @Test
+  void campaignIsUndecidedIfItsFaultsComeAfterAllExpectations() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("late.yaml"),
+            """
+            scenario: 1
+            name: late
+            cluster: {managers: 1, workers: 1}
+            random: {during: 30s..40s, pick: 1, from: [pause]}
+            expect: {eventually: [{after: 5s, within: 1m, that: writable}]}
+            """);
+    String out = directory.resolve("results").toString();
+
+    var result = shell.type("fuzz", file.toString(), "--seeds", "1..2", "--out", out);
+
+    assertEquals(ExitCode.UNDECIDED, result.exitCode(), result.out());
+    assertTrue(result.out().contains("before the first random fault"), result.out());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          from: [pause], commands: ["service scale -d web=2"]    | web | 0 | passed 4
+          from: [pause], commands: ["service scale -d wbe=2"]    | web | 6 | service wbe not found
+          from: [{die: wbe}], commands: ["node ls"]              | web | 6 | any random fault
+          from: [pause], commands: ["service scale -d web=2"]    | wbe | 6 | there never was a service "wbe"
+          from: [pause], commands: ["service scale -d wbe=2"], may-be-untested: true | web | 0 | passed 4
+          from: [pause], commands: ["service create -d --name d{1..2} nginx"] | d1 | 0 | of the passed runs left
+          """)
+  void campaignIsUndecidedIfNoRunHasTestedSomething(
+      String random, String name, int exitCode, String text) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("drawn.yaml"),
+            """
+            scenario: 1
+            name: drawn
+            cluster: {managers: 1, workers: 1}
+            steps: [{at: 5s, docker: service create -d --name web nginx}]
+            random: {during: 10s..20s, operations: 1, %s}
+            expect: {never: [{that: running(%s) > 9}]}
+            """
+                .formatted(random, name));
+    String out = directory.resolve("results").toString();
+
+    var result = shell.type("fuzz", file.toString(), "--seeds", "1..4", "--out", out);
+
+    assertEquals(exitCode, result.exitCode(), result.out() + result.err());
+    assertTrue(result.out().contains(text), result.out());
+    assertEquals(exitCode, shell.type("fuzz", "--merge", out).exitCode());
   }
 
   @Test

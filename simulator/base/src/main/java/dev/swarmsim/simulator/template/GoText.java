@@ -31,12 +31,12 @@ final class GoText {
   static String type(Object value) {
     return switch (value) {
       case null -> "nil";
-      case String ignored -> "string";
-      case Boolean ignored -> "bool";
-      case Long ignored -> "int";
-      case Integer ignored -> "int";
-      case Number ignored -> "float64";
-      case List<?> ignored -> "[]interface {}";
+      case String _ -> "string";
+      case Boolean _ -> "bool";
+      case Long _ -> "int";
+      case Integer _ -> "int";
+      case Number _ -> "float64";
+      case List<?> _ -> "[]interface {}";
       default -> "map[string]interface {}";
     };
   }

@@ -255,7 +255,7 @@ final class TemplateExecution {
           throw TemplateException.unknownField(
               place.during() + "can't evaluate field " + name + " in type " + struct.goType());
       case Map<?, ?> map when map.containsKey(name) -> map.get(name);
-      case Map<?, ?> ignored -> new Absent(name);
+      case Map<?, ?> _ -> new Absent(name);
       case Absent(String absent) ->
           throw TemplateException.of(place.during() + "map has no entry for key \"" + absent + '"');
       case null ->

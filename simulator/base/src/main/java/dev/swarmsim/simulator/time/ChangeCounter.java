@@ -73,7 +73,7 @@ public final class ChangeCounter {
               return true;
             });
     return () -> {
-      var unused = done.get();
+      var _ = done.get();
     };
   }
 

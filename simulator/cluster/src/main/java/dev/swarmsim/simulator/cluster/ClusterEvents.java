@@ -162,6 +162,11 @@ public final class ClusterEvents {
     all.forEach(observer -> observer.clientEnded(operation));
   }
 
+  /** See {@link ClusterObserver#checkUntested}. */
+  public void checkUntested(UntestedCheck check) {
+    all.forEach(observer -> observer.checkUntested(check));
+  }
+
   /** See {@link ClusterObserver#checkFailed}. */
   public void checkFailed(CheckResult check, Optional<Condition> condition) {
     all.forEach(observer -> observer.checkFailed(check, condition));

@@ -115,4 +115,7 @@ public interface ClusterObserver {
    * @param condition empty for a step or a built-in check
    */
   default void checkFailed(CheckResult check, Optional<Condition> condition) {}
+
+  /** Called at the end of a run, for each check that it has not tested. */
+  default void checkUntested(UntestedCheck check) {}
 }

@@ -31,7 +31,7 @@ record MachineAbsences(Infrastructure machines, List<Integer> ports) {
     if (machine.disk().faults().stalled() || machine.disk().faults().failsNextCall()) {
       found.add(new Absence("has a disk that stalls or fails"));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   Optional<Absence> ofPause(String name) {

@@ -148,7 +148,7 @@ final class QuorumExplanation {
     if (states.isEmpty()) {
       states.add(group.stale().contains(name) ? "is up, and still acts as leader" : "is up");
     }
-    return states;
+    return List.copyOf(states);
   }
 
   /** Says so if a machine has a member that is none of the group's. */

@@ -261,7 +261,7 @@ final class RepairPlanner {
     if (machines.isCutOff(name, group.reach())) {
       found.add(new Absence("is cut off", machines.heal()));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** A machine that has just given up its state runs again, but may still be cut off. */

@@ -130,6 +130,14 @@ public interface SimCluster {
     return name -> false;
   }
 
+  /** Starts to keep the {@link #listableObjects}. Call it before the first command. */
+  default void trackObjects() {}
+
+  /** Returns the objects that it has had; empty without {@link #trackObjects}. */
+  default Optional<ListableObjects> listableObjects() {
+    return Optional.empty();
+  }
+
   /**
    * Starts to track which workloads are short of containers; empty if its log says that already.
    *

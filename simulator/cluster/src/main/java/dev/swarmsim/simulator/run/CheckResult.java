@@ -20,7 +20,7 @@ public record CheckResult(
     HELD,
     /** The check failed. */
     BROKEN,
-    /** The run ended before the check was decided, or a search exhausted its budget. */
+    /** The run has not tested it, a fact could not be known, or a search exhausted its budget. */
     UNDECIDED
   }
 }

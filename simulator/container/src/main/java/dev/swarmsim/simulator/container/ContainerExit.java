@@ -65,6 +65,10 @@ final class ContainerExit {
     return stopping;
   }
 
+  boolean isDueBy(long ageNanos) {
+    return exitTimer.isDueBy(ageNanos);
+  }
+
   /** Forgets the stop of the previous run, before the processes begin again. */
   void reset() {
     stopping = false;

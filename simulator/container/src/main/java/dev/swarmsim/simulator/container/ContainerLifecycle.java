@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,7 @@ public final class ContainerLifecycle {
   private final ContainerExit exit;
   private Optional<EngineException> startError = Optional.empty();
   private Optional<ScriptedProbes> scripted = Optional.empty();
+  private Optional<String> stopCause = Optional.empty();
 
   /**
    * Creates the lifecycle of a task's container. The container exists after {@link #prepare}.
@@ -137,6 +139,55 @@ public final class ContainerLifecycle {
   /** Returns why the kernel killed the container, if that was for the memory of others too. */
   public Optional<SharedMemory.Kill> memoryKill() {
     return exit.memoryKill();
+  }
+
+  /** Notes why its orchestrator stops it, such as "failed liveness probe". */
+  public void noteStop(String cause) {
+    stopCause = Optional.of(cause);
+  }
+
+  public Optional<String> stopCause() {
+    return stopCause;
+  }
+
+  /**
+   * Returns whether its behaviour ends it within a time.
+   *
+   * @param byCommand whether the end of its command counts too
+   */
+  public boolean willExit(long withinNanos, boolean byCommand) {
+    boolean scriptedEnd = !behaviour.exits().isEmpty() || behaviour.memory().isPresent();
+    if (!runs() || !(scriptedEnd || byCommand)) {
+      return false;
+    }
+    // The end of a script is known only when it comes. Its longest sleep may be its last line.
+    long sleepNanos = byCommand ? processes.sleepsForNanos() : 0;
+    boolean sleeps = sleepNanos > 0 && sleepNanos <= withinNanos;
+    return sleeps || exit.isDueBy(processes.ageNanos() + withinNanos);
+  }
+
+  /** Returns whether its behaviour makes its probes fail within a time, or has begun to. */
+  public boolean willTurnUnhealthy(long withinNanos) {
+    Optional<Distribution> after = behaviour.health().flatMap(Behaviour.Health::unhealthyAfter);
+    return runs()
+        && after.isPresent()
+        && after.get().minNanos() <= processes.ageNanos() + withinNanos;
+  }
+
+  /** Returns whether it has been told to stop. */
+  public boolean isStopping() {
+    return exit.isStopping();
+  }
+
+  /** Returns for how long it has run. */
+  public long ageNanos() {
+    return processes.ageNanos();
+  }
+
+  /** Returns for how long it has run beyond the start that its behaviour needs; may be negative. */
+  public long nanosSinceWarm() {
+    return processes.ageNanos()
+        - behaviour.health().map(model -> model.healthyAfter().minNanos()).orElse(0L);
   }
 
   /** Returns the container; empty until it is created. */
@@ -372,6 +423,7 @@ public final class ContainerLifecycle {
     if (verdict == Container.Health.HEALTHY) {
       reportStarted();
     } else if (!status.get().isOwn()) {
+      noteStop("failed health check");
       exit.stopUnhealthy();
     }
   }

@@ -170,7 +170,7 @@ record ContainerStartup(
   /** Returns the container of an imported task, and marks its image as present. */
   Container existing(String command) {
     long now = host.nowNanos();
-    var unused =
+    var _ =
         host.images()
             .fetch(
                 task.getSpec().getContainer().getImage(),

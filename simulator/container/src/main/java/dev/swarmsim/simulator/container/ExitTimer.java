@@ -49,6 +49,11 @@ final class ExitTimer {
     }
   }
 
+  /** Returns whether the container exits by itself at an age, or before. */
+  boolean isDueBy(long ageNanos) {
+    return ending.isPresent() && ending.get().afterNanos() <= ageNanos;
+  }
+
   private void runFor(PlannedExit end, long nanos) {
     dueNanos = host.nowNanos() + nanos;
     timer.after(nanos, () -> onExit.accept(end));

@@ -48,7 +48,7 @@ record PlannedExit(long afterNanos, int code, boolean outOfMemory) {
         .map(memory -> {
           RandomGenerator random = stream.get();
           if (!behaviour.exits().isEmpty()) {
-            var unused = drawExit(behaviour, startedNanos, random);
+            var _ = drawExit(behaviour, startedNanos, random);
           }
           return new MemoryUse(memory, startedNanos, memory.every().draw(random));
         });

@@ -256,6 +256,11 @@ final class Processes {
         : evaluate().map(Shell::wakesNanos).orElse(Long.MAX_VALUE);
   }
 
+  /** Returns what is left of the longest sleep of a stepped process; 0 or less for any other. */
+  long sleepsForNanos() {
+    return stepped.map(process -> process.longestSleepEndsNanos() - ageNanos()).orElse(0L);
+  }
+
   boolean runsServer() {
     if (stepped.isPresent()) {
       return stepped.get().unknown();

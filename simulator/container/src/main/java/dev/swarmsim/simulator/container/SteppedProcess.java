@@ -29,6 +29,9 @@ final class SteppedProcess {
   /** Whether a step is in progress. A process that connects to itself must not start another. */
   private boolean stepping;
 
+  private long longestSleepNanos;
+  private long longestSleepEndsNanos;
+
   /** Mounts the files. {@code onExit} is called when the main process has finished. */
   SteppedProcess(Processes processes, ContainerHost host, MountTable mounts, Runnable onExit) {
     this.processes = processes;
@@ -76,7 +79,12 @@ final class SteppedProcess {
     written += changes.size();
     changes.forEach(this::write);
     if (shell.wakesNanos() != Long.MAX_VALUE) {
-      timer.after(shell.wakesNanos() - processes.ageNanos(), this::step);
+      long sleepNanos = shell.wakesNanos() - processes.ageNanos();
+      if (sleepNanos > longestSleepNanos) {
+        longestSleepNanos = sleepNanos;
+        longestSleepEndsNanos = shell.wakesNanos();
+      }
+      timer.after(sleepNanos, this::step);
     } else if (shell.ended()) {
       onExit.run();
     }
@@ -86,6 +94,11 @@ final class SteppedProcess {
   void reevaluate() {
     main = Optional.empty();
     step();
+  }
+
+  /** Returns the age at which its longest sleep so far ends, or has ended. */
+  long longestSleepEndsNanos() {
+    return longestSleepEndsNanos;
   }
 
   /** Returns the exit of the main process once it has finished. */

@@ -55,7 +55,7 @@ public final class TemplateCheck {
 
   private Optional<String> validate(String what, String text) {
     try {
-      var unused = templates.expanded(text);
+      var _ = templates.expanded(text);
       return Optional.empty();
     } catch (TemplateException unknown) {
       return Optional.of("expanding %s: %s".formatted(what, unknown.messageAbout("expansion")));

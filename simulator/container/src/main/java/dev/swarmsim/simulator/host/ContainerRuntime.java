@@ -195,7 +195,7 @@ public final class ContainerRuntime {
 
   /** Kills all running containers without publishing events. */
   public void killAll() {
-    var unused = tasks.end(KILLED) + standalone.end(KILLED);
+    var _ = tasks.end(KILLED) + standalone.end(KILLED);
   }
 
   /**
@@ -217,7 +217,7 @@ public final class ContainerRuntime {
 
   /** Removes all containers, images and volumes when the machine is replaced. */
   public void wipe() {
-    var unused = powerOff();
+    var _ = powerOff();
     tasks.forget();
     images().clear();
     standalone.wipe();

@@ -54,7 +54,7 @@ public final class HostPorts {
       if (conflict.isEmpty()) {
         PortConfig port =
             requested.toBuilder().setPublishedPort(number).clearLastPublishedPort().build();
-        allocated.computeIfAbsent(key, unused -> new ArrayList<>()).add(port);
+        allocated.computeIfAbsent(key, _ -> new ArrayList<>()).add(port);
         return port;
       } else if (first == last) {
         reason = conflict.get();

@@ -221,7 +221,7 @@ public final class LocalNetworks {
    */
   public void checkInstanceOf(Network swarmNetwork) {
     if (Networks.isNodeLocal(swarmNetwork.getSpec())) {
-      var unused = withConfiguration(swarmNetwork.getSpec());
+      var _ = withConfiguration(swarmNetwork.getSpec());
     } else if (new LocalIpam(own.stream()).overlaps(swarmNetwork)) {
       throw EngineErrors.noLocalSubnet(swarmNetwork.getIpam().getConfigs(0).getSubnet());
     }

@@ -185,11 +185,11 @@ public final class StandaloneContainer implements HostContainer {
       boolean ranWell = now.endedAtNanos() - now.startedAtNanos() >= GOOD_RUN_NANOS;
       waitNanos = ranWell ? FIRST_WAIT_NANOS : waitNanos;
       lifecycle.edit(Container::restarting);
-      var unused = platform.after(waitNanos, this::restart);
+      var _ = platform.after(waitNanos, this::restart);
       waitNanos = Math.min(2 * waitNanos, MAX_WAIT_NANOS);
     } else if (plan().autoRemove()) {
       // Give attached clients time to read the output first.
-      var unused = platform.after(AUTO_REMOVE_NANOS, this::autoRemove);
+      var _ = platform.after(AUTO_REMOVE_NANOS, this::autoRemove);
     }
   }
 
@@ -204,7 +204,7 @@ public final class StandaloneContainer implements HostContainer {
     boolean stillWaits =
         !removed.isDone() && exists() && container().state() == Container.State.RESTARTING;
     if (stillWaits) {
-      var unused = start();
+      var _ = start();
     }
   }
 

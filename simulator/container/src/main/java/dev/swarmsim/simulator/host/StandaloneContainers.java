@@ -192,7 +192,7 @@ public final class StandaloneContainers {
     for (StandaloneContainer own : all()) {
       boolean stopped = !own.container().state().alive();
       if (stopped && own.container().startedAtNanos() > 0 && own.startsWithDaemon()) {
-        var unused = own.start();
+        var _ = own.start();
       } else if (stopped
           && own.container().startedAtNanos() > 0
           && own.container().own().orElseThrow().autoRemove()) {

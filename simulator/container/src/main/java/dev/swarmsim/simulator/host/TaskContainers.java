@@ -164,7 +164,7 @@ public final class TaskContainers {
   /** Reports that the container that was prepared cannot start. */
   public void failStart(Task task, String error) {
     var failed = new ContainerEvent.Failed(task.getId(), "starting container failed: " + error);
-    var unused = platform.after(0, () -> listener.accept(failed));
+    var _ = platform.after(0, () -> listener.accept(failed));
   }
 
   /** Stops the container, killing it after the grace period. */
@@ -241,7 +241,7 @@ public final class TaskContainers {
 
   /** Kills and removes all task containers. */
   public void forget() {
-    var unused = end(ContainerLifecycle.KILLED);
+    var _ = end(ContainerLifecycle.KILLED);
     byTask.clear();
     byContainerId.clear();
   }

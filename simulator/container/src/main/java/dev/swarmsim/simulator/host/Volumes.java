@@ -65,7 +65,7 @@ public final class Volumes {
 
   /** Creates the volume of a mount from the mount's options, unless it exists. */
   public void mounted(Mount mount, long nowNanos) {
-    var unused = addIfAbsent(volumeOf(mount, nowNanos));
+    var _ = addIfAbsent(volumeOf(mount, nowNanos));
   }
 
   private static VolumeInfo volumeOf(Mount mount, long nowNanos) {

@@ -140,7 +140,7 @@ final class ContainerEndpoints {
       Object settings = plan(own.container()).networks().get(name);
       if (!isLocal(attachment.getNetwork())) {
         done =
-            done.thenCompose(unused -> lookUp(reference(name, settings), name))
+            done.thenCompose(_ -> lookUp(reference(name, settings), name))
                 .thenAccept(found ->
                     own.edit(known ->
                         own.lifecycle().isActive() || indexOf(known, name) < 0
@@ -185,8 +185,7 @@ final class ContainerEndpoints {
     Map<String, Object> settings = withAliases(container, network, given);
     if (!isLocal(network)) {
       // The managers assign the address before the daemon looks at the other settings.
-      var unused =
-          address(network, false, JsonView.of(given).object("IPAMConfig").text("IPv4Address"));
+      var _ = address(network, false, JsonView.of(given).object("IPAMConfig").text("IPv4Address"));
     }
     String mac = ContainerSettings.macAddress(plan(container), network);
     if (!mac.isEmpty() && IpLiterals.mac(mac).isEmpty()) {

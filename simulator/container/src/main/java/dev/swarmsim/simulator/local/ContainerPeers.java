@@ -273,7 +273,7 @@ final class ContainerPeers {
   void unlink(String name) {
     String path = FileTrees.resolve("/", name);
     if (FileTrees.parent(path).equals("/")) {
-      var unused = find(name);
+      var _ = find(name);
       throw new EngineException(
           500, "Conflict, cannot remove the default link name of the container");
     }

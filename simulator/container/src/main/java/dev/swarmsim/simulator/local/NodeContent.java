@@ -104,7 +104,7 @@ public final class NodeContent implements EngineContent {
   public CompletableFuture<Void> sleep(long nanos) {
     return operations.submitAsync(() -> {
       var woken = new CompletableFuture<Void>();
-      var unused = host.after(Math.min(nanos, Durations.MAX_NANOS), () -> woken.complete(null));
+      var _ = host.after(Math.min(nanos, Durations.MAX_NANOS), () -> woken.complete(null));
       return woken;
     });
   }

@@ -306,7 +306,7 @@ public final class NodeNetworks implements EngineNetworks {
 
   private CompletableFuture<String> noSuchDriver(String driver) {
     return host.sleep(DRIVER_SEARCH_NANOS)
-        .thenCompose(unused -> CompletableFuture.failedFuture(EngineErrors.noSuchDriver(driver)));
+        .thenCompose(_ -> CompletableFuture.failedFuture(EngineErrors.noSuchDriver(driver)));
   }
 
   private CompletableFuture<String> createInSwarm(NetworkSpec spec) {
@@ -349,7 +349,7 @@ public final class NodeNetworks implements EngineNetworks {
               ControlRequest.newBuilder()
                   .setRemoveNetwork(ControlRequest.RemoveNetwork.newBuilder().setId(network.id()))
                   .build())
-          .<Void>thenApply(unused -> null)
+          .<Void>thenApply(_ -> null)
           .exceptionallyCompose(
               failure -> CompletableFuture.failedFuture(goneOr(failure, network.id())));
     }
@@ -405,15 +405,15 @@ public final class NodeNetworks implements EngineNetworks {
           CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
           for (NetworkInfo network : prunable(all).stream().filter(filter).toList()) {
             done =
-                done.thenCompose(unused -> remove(network))
-                    .handle((unused, failure) -> {
+                done.thenCompose(_ -> remove(network))
+                    .handle((_, failure) -> {
                       if (failure == null) {
                         removed.add(network.name());
                       }
                       return null;
                     });
           }
-          return done.thenApply(unused -> List.copyOf(removed));
+          return done.thenApply(_ -> List.copyOf(removed));
         });
   }
 

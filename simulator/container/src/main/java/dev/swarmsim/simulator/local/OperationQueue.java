@@ -49,7 +49,7 @@ public final class OperationQueue {
   }
 
   private static <T> void pass(CompletableFuture<T> from, CompletableFuture<T> to) {
-    CompletableFuture<?> unused =
+    var _ =
         from.whenComplete((result, failure) -> {
           if (failure == null) {
             to.complete(result);

@@ -135,7 +135,7 @@ class ExecTest {
             "web", new ExecPlan(List.of("sh"), List.of(), true, true, true, true, "", false));
     engine.passNanos(TimeUnit.SECONDS.toNanos(1));
     String id = made.join();
-    var unused = execs.start(id, screen);
+    var _ = execs.start(id, screen);
     engine.passNanos(TimeUnit.SECONDS.toNanos(1));
 
     execs.type(id, "ecko\b\bho hi\r");

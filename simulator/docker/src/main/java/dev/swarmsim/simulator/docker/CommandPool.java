@@ -34,6 +34,6 @@ final class CommandPool {
   }
 
   private static Queue<CommandLine> idle(String name) {
-    return IDLE.computeIfAbsent(name, ignored -> new ConcurrentLinkedQueue<>());
+    return IDLE.computeIfAbsent(name, _ -> new ConcurrentLinkedQueue<>());
   }
 }

@@ -73,7 +73,7 @@ public final class DockerCli {
     Running running = start(args);
     Futures.whenEnded(
         running.result(),
-        (ignored, failure) -> {
+        (_, failure) -> {
           if (running.result().isCancelled()) {
             running.interrupt();
           }
@@ -110,8 +110,8 @@ public final class DockerCli {
             engine, clock, own, new UserEnvironment(new TreeMap<>(variables)), streams, tieBreak);
     var running = new Running(context, results);
     Futures.whenEnded(
-        Futures.done().thenCompose(ignored -> run(words, context)),
-        (ignored, failure) -> running.finish(failure));
+        Futures.done().thenCompose(_ -> run(words, context)),
+        (_, failure) -> running.finish(failure));
     return running;
   }
 
@@ -138,7 +138,7 @@ public final class DockerCli {
     CompletableFuture<Void> ended = parsed.command().run(context);
     Futures.whenEnded(
         ended,
-        (ignored, failure) -> {
+        (_, failure) -> {
           // An interrupted command may still be under way.
           if (!context.interrupted()) {
             parsed.release();

@@ -23,6 +23,6 @@ final class UnsimulatedFlags {
   }
 
   private static void put(String command, List<String> flags) {
-    FLAGS.computeIfAbsent(command, ignored -> new TreeSet<>()).addAll(flags);
+    FLAGS.computeIfAbsent(command, _ -> new TreeSet<>()).addAll(flags);
   }
 }

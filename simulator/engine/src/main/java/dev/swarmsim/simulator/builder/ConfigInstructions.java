@@ -41,7 +41,7 @@ public final class ConfigInstructions {
       for (String line :
           changes.stream().flatMap(String::lines).filter(line -> !line.isBlank()).toList()) {
         Instruction change = Instruction.parse(line, '\\', Collections.emptyIterator());
-        var unused = editor.apply(change, WordExpander.of(change, editor.config.environment()));
+        var _ = editor.apply(change, WordExpander.of(change, editor.config.environment()));
       }
     } catch (BuildException invalid) {
       throw new EngineException(400, invalid.getMessage());

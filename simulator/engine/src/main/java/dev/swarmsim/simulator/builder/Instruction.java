@@ -181,10 +181,10 @@ record Instruction(
       case ONBUILD -> validateTrigger();
       case HEALTHCHECK -> {
         requireArgument();
-        var unused = healthCheck();
+        var _ = healthCheck();
       }
       case CMD, ENTRYPOINT, RUN -> {
-        var unused = json();
+        var _ = json();
       }
     }
   }
@@ -310,7 +310,7 @@ record Instruction(
       }
       pairs.add(Map.entry(pair[0], pair[1]));
     }
-    return pairs;
+    return List.copyOf(pairs);
   }
 
   /** Returns the check that HEALTHCHECK defines. */

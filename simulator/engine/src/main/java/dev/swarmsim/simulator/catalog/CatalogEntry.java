@@ -97,7 +97,7 @@ public record CatalogEntry(ImageConfig config, Variant variant, List<String> sta
       PARSED.clear();
     }
     return Optional.ofNullable(Resource.LINES.get(name.repository()))
-        .map(lines -> PARSED.computeIfAbsent(name.tagged(), unused -> parse(lines, name.tag())));
+        .map(lines -> PARSED.computeIfAbsent(name.tagged(), _ -> parse(lines, name.tag())));
   }
 
   private static CatalogEntry parse(List<String> lines, String tag) {

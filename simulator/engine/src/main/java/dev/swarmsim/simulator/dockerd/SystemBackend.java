@@ -103,7 +103,7 @@ public final class SystemBackend {
     }
     Runnable unsubscribe = engine.listen(filtered);
     if (untilNanos.isPresent()) {
-      var unused = clock.sleep(until - clock.nowNanos()).thenRun(unsubscribe).thenRun(onEnd);
+      var _ = clock.sleep(until - clock.nowNanos()).thenRun(unsubscribe).thenRun(onEnd);
     }
     return Optional.of(unsubscribe);
   }

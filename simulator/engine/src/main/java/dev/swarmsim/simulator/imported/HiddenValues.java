@@ -90,7 +90,7 @@ public record HiddenValues(String key) {
                 return Optional.empty();
               }
               String placeholder = placeholder(owner, name, value);
-              hidden.computeIfAbsent(kind, unused -> new HashSet<>()).add(placeholder);
+              hidden.computeIfAbsent(kind, _ -> new HashSet<>()).add(placeholder);
               return Optional.of(placeholder);
             });
     StoreSnapshot.Builder all = capture.objects().toBuilder();

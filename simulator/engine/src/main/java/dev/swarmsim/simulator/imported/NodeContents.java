@@ -53,7 +53,7 @@ public final class NodeContents {
           status.getErr().equals(need.error())
               || (need.equals(needs.getFirst()) && status.getErr().startsWith(NO_IMAGE));
       if (created || lacking) {
-        present.computeIfAbsent(need, unused -> new HashMap<>()).put(task.getNodeId(), !lacking);
+        present.computeIfAbsent(need, _ -> new HashMap<>()).put(task.getNodeId(), !lacking);
       }
     }
   }

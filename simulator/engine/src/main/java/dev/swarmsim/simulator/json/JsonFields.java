@@ -193,10 +193,10 @@ final class JsonFields {
 
   static String kind(Object value) {
     return switch (value) {
-      case String ignored -> "string";
-      case Boolean ignored -> "bool";
-      case Number ignored -> "number";
-      case List<?> ignored -> "array";
+      case String _ -> "string";
+      case Boolean _ -> "bool";
+      case Number _ -> "number";
+      case List<?> _ -> "array";
       default -> "object";
     };
   }

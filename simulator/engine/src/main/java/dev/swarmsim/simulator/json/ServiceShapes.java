@@ -162,8 +162,8 @@ final class ServiceShapes {
     mode.object("Replicated", "ReplicatedService")
         .flatMap(replicated -> replicated.number("Replicas", "uint64"))
         .ifPresent(replicas -> spec.getReplicatedBuilder().setReplicas(replicas));
-    mode.object("Global", "GlobalService").ifPresent(ignored -> spec.getGlobalBuilder());
-    mode.object("GlobalJob", "GlobalJob").ifPresent(ignored -> spec.getGlobalJobBuilder());
+    mode.object("Global", "GlobalService").ifPresent(_ -> spec.getGlobalBuilder());
+    mode.object("GlobalJob", "GlobalJob").ifPresent(_ -> spec.getGlobalJobBuilder());
     mode.object("ReplicatedJob", "ReplicatedJob").ifPresent(job -> readJob(job, spec));
   }
 

@@ -253,10 +253,10 @@ public final class RegistryClient {
   }
 
   void finishUpload(String location, String blob) {
-    var unused = require(send("PUT", location + "&digest=" + FileContent.digest(blob), blob));
+    var _ = require(send("PUT", location + "&digest=" + FileContent.digest(blob), blob));
   }
 
   void putManifest(ImageName name, String manifest) {
-    var unused = require(send("PUT", target(name, "manifests/" + name.tag()), manifest));
+    var _ = require(send("PUT", target(name, "manifests/" + name.tag()), manifest));
   }
 }

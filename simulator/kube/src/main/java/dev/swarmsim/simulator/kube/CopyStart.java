@@ -59,7 +59,7 @@ final class CopyStart implements Bootstrap {
       if (file.isUp(name)) {
         host.machine().powered(true);
       } else {
-        var unused = host.powerOff();
+        var _ = host.powerOff();
       }
     }
     infrastructure.names().stream()

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.kube;
 
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.kube.node.PodHost;
@@ -7,6 +9,7 @@ import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.FaultHolds;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.scenario.ContainerFault;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -39,7 +42,7 @@ record PodFaults(KubeSoftware cluster) {
               (host, container) -> container.lifecycle().kill(code));
       case ContainerFault.Unhealthy(var targets) ->
           each(
-              targets,
+              withProbes(targets, injection),
               injection,
               "becomes unhealthy",
               (host, container) -> failProbes(host, container, injection));
@@ -64,6 +67,26 @@ record PodFaults(KubeSoftware cluster) {
                 (names, down) -> registryDown(names, down, injection.next())));
       }
     }
+  }
+
+  /** Leaves out the targets whose pods have no probe that could fail. */
+  private List<String> withProbes(List<String> targets, Injection injection) {
+    var probed = new ArrayList<String>();
+    for (String target : targets) {
+      List<Tree> containers =
+          cluster.pods(target).stream().flatMap(one -> Pods.lastingContainers(one.pod())).toList();
+      if (!containers.isEmpty()
+          && containers.stream()
+              .noneMatch(one ->
+                  one.has("livenessProbe")
+                      || one.has("readinessProbe")
+                      || one.has("startupProbe"))) {
+        injection.miss(target, target + " has no probe");
+      } else {
+        probed.add(target);
+      }
+    }
+    return probed;
   }
 
   private static void failProbes(PodHost host, StandaloneContainer container, Injection injection) {

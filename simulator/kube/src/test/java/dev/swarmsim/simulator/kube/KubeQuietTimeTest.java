@@ -127,7 +127,7 @@ final class KubeQuietTimeTest {
           .onCommit(change -> {
             String state = state(change.after());
             if (!state.isEmpty() && !state.equals(state(change.before()))) {
-              changes.computeIfAbsent(state, unused -> new ArrayList<>()).add(change.timeNanos());
+              changes.computeIfAbsent(state, _ -> new ArrayList<>()).add(change.timeNanos());
             }
           });
       stage.schedule(scenario.steps());

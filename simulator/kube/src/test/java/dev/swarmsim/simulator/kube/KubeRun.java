@@ -22,6 +22,7 @@ import dev.swarmsim.simulator.scenario.read.Dialects;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -82,7 +83,7 @@ public record KubeRun(List<CheckResult> checks, List<String> findings, String tr
     }
     infrastructure.changed();
     steps.close();
-    conditions.close();
+    conditions.close(steps, Optional.empty());
     steps.excuseUnfinished();
     return new KubeRun(ledger.results(), infrastructure.findings(), stage.traceHash());
   }

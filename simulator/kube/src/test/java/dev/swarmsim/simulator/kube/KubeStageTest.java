@@ -193,14 +193,16 @@ class KubeStageTest {
                 .formatted(seed));
     stage = KubeRun.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT);
     Tree labels = Tree.of("app", "web");
+    // Only a probe notices the fault "unhealthy".
+    Tree container =
+        Tree.of("name", "web", "image", "nginx").with("readinessProbe.httpGet.port", 80L);
     Tree deployment =
         ApiKind.DEPLOYMENT
             .named("default", "web")
             .with("spec.replicas", (long) REPLICAS)
             .with("spec.selector.matchLabels", labels)
             .with("spec.template.metadata.labels", labels)
-            .with(
-                "spec.template.spec.containers", List.of(Tree.of("name", "web", "image", "nginx")));
+            .with("spec.template.spec.containers", List.of(container));
     assertEquals(201, send(ApiRequest.create(ApiKind.DEPLOYMENT, deployment)).code());
     pass(30);
     assertEquals(REPLICAS, readyPods());

@@ -114,7 +114,7 @@ final class ApiConnection {
   }
 
   static void atEnd(CompletableFuture<?> future, Runnable action) {
-    CompletableFuture<?> unused = future.whenComplete((result, failure) -> action.run());
+    var _ = future.whenComplete((result, failure) -> action.run());
   }
 
   List<CustomType> customTypes() {
@@ -192,7 +192,7 @@ final class ApiConnection {
           atEnd(
               sleep(LATENCY_NANOS),
               () -> {
-                CompletableFuture<?> unused =
+                var _ =
                     response.handle((result, failure) ->
                         failure == null
                             ? delivered.complete(result)
@@ -289,7 +289,7 @@ final class ApiConnection {
               () -> subscribe(server.watchCache(), request, test, response));
         });
     atEnd(passed, () -> attempt.cancel(false));
-    CompletableFuture<?> unused =
+    var _ =
         attempt.whenComplete((met, failure) -> {
           if (failure != null && !(failure instanceof KubectlException error && error.isFatal())) {
             passed.completeExceptionally(failure);

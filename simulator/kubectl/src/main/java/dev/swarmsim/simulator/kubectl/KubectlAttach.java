@@ -107,7 +107,7 @@ final class KubectlAttach {
   private static CompletableFuture<Void> follow(KubectlRun run, Tree pod) {
     if (run.line().flag("stdin") && status(pod).has("state.running")) {
       // This fails if the container has ended meanwhile, and then it needs no input.
-      CompletableFuture<?> unused = attach(run, pod, pod.name(), (channel, text) -> {});
+      var _ = attach(run, pod, pod.name(), (channel, text) -> {});
     }
     CompletableFuture<Void> printed =
         KubectlStreams.stream(run, pod, pod.name(), "log", Tree.of("follow", true), "", run::write);

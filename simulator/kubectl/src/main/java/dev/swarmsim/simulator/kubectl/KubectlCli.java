@@ -198,7 +198,7 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
       // The command reports it, and writes nothing.
       return List.of();
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** Returns the files that a line names, from a directory, by their paths. */

@@ -27,7 +27,7 @@ final class KubectlDiscovery {
 
   private static CompletableFuture<Void> connect(KubectlRun run) {
     run.line().requireArguments(0);
-    var unused = run.connection().url(run.config(), run.line());
+    var _ = run.connection().url(run.config(), run.line());
     return run.connection().call((process, server, response) -> response.complete(null));
   }
 

@@ -117,12 +117,10 @@ final class KubectlDrain {
                     pod,
                     error ->
                         errors
-                            .computeIfAbsent("cannot delete " + error, unused -> new ArrayList<>())
+                            .computeIfAbsent("cannot delete " + error, _ -> new ArrayList<>())
                             .add(pod.key()),
                     warning ->
-                        warnings
-                            .computeIfAbsent(warning, unused -> new ArrayList<>())
-                            .add(pod.key())))
+                        warnings.computeIfAbsent(warning, _ -> new ArrayList<>()).add(pod.key())))
             .toList();
     if (!errors.isEmpty()) {
       return CompletableFuture.completedFuture(lines(errors));
@@ -251,7 +249,7 @@ final class KubectlDrain {
               eviction,
               Tree.EMPTY);
     }
-    CompletableFuture<?> unused =
+    var _ =
         KubectlRun.orEmpty(run.send(request))
             .whenComplete((response, failure) -> {
               if (failure == null) {

@@ -92,7 +92,7 @@ final class KubectlLine {
     } else {
       value = tail.isEmpty() ? rest.remove() : tail;
     }
-    flags.computeIfAbsent(names(flag).getFirst(), unused -> new ArrayList<>()).add(value);
+    flags.computeIfAbsent(names(flag).getFirst(), _ -> new ArrayList<>()).add(value);
   }
 
   KubectlException unknown(String flag) {
@@ -185,7 +185,7 @@ final class KubectlLine {
     if (has(flag) && !value.matches(pattern)) {
       throw invalid(flag, "%s: parsing \"%s\": invalid syntax".formatted(parser, value));
     }
-    return Optional.of(value).filter(unused -> has(flag));
+    return Optional.of(value).filter(_ -> has(flag));
   }
 
   /** Returns a duration; 0 if the flag is missing. */

@@ -57,7 +57,7 @@ final class KubectlRun {
   }
 
   CompletableFuture<CommandClient.Result> start() {
-    CompletableFuture<?> unused =
+    var _ =
         done()
             .thenCompose(none -> {
               Replayed.rejectLaterCommand(line);

@@ -60,7 +60,7 @@ final class OutputFormat {
     } else if (!format.matches("(?s)" + known)) {
       throw KubectlException.needsServe("the output format \"" + format + "\"");
     } else if (format.startsWith("go-template=")) {
-      var unused = ObjectPrinter.template(format);
+      var _ = ObjectPrinter.template(format);
     }
     line.normalize("output", format);
   }

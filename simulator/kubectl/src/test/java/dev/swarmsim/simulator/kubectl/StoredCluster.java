@@ -81,7 +81,7 @@ final class StoredCluster implements ApiEndpoint, EtcdClient, Timers, ApiClient 
         ControllerTable.create(false).stream()
             .filter(controller -> !controller.name().equals("node-controller"))
             .toList();
-    var unused = new ControllerLoop(this, this, random, ControllerTable.KINDS, controllers);
+    var _ = new ControllerLoop(this, this, random, ControllerTable.KINDS, controllers);
     kubectl =
         new KubectlCli(
             machines,
@@ -209,7 +209,7 @@ final class StoredCluster implements ApiEndpoint, EtcdClient, Timers, ApiClient 
         () -> {
           WatchCache cache = server.cache();
           watcher.listed(cache.objects().matching(filter).toList());
-          var unused = cache.watch(filter, cache.revision(), subscriber);
+          var _ = cache.watch(filter, cache.revision(), subscriber);
         });
   }
 

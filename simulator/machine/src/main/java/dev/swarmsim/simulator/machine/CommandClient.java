@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.machine;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** The command-line client of the software on the machines, on virtual time. */
 public interface CommandClient {
@@ -21,6 +22,16 @@ public interface CommandClient {
    * @param line the command without the name of the program
    */
   CompletableFuture<Result> run(String machine, String line);
+
+  /**
+   * Like {@link #run}, for a shell.
+   *
+   * @param clients receives the result of each client, such as docker, that the line starts
+   */
+  default CompletableFuture<Result> runWatching(
+      String machine, String line, Consumer<Result> clients) {
+    return run(machine, line);
+  }
 
   /**
    * A started command.

@@ -40,7 +40,7 @@ public final class FaultHolds {
       Consumer<List<String>> restore) {
     Hold hold = new Hold(reapply);
     for (String machine : machines) {
-      holds.computeIfAbsent(new Held(kind, machine), unused -> new ArrayList<>()).add(hold);
+      holds.computeIfAbsent(new Held(kind, machine), _ -> new ArrayList<>()).add(hold);
     }
     return () -> {
       List<String> free =

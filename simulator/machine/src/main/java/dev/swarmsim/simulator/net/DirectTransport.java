@@ -138,7 +138,7 @@ final class DirectTransport<M> implements Transport<M> {
 
     @Override
     protected void finish(Frame<M> last) {
-      var unused = write(last);
+      var _ = write(last);
       close();
     }
 

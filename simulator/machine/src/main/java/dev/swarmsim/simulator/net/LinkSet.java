@@ -35,7 +35,7 @@ public final class LinkSet {
     BitSet targets = positions(to);
     BitSet sources = positions(from);
     for (int source = sources.nextSetBit(0); source >= 0; source = sources.nextSetBit(source + 1)) {
-      BitSet row = rows.computeIfAbsent(source, unused -> new BitSet());
+      BitSet row = rows.computeIfAbsent(source, _ -> new BitSet());
       row.or(targets);
       row.clear(source);
       dropIfEmpty(source);
@@ -48,8 +48,7 @@ public final class LinkSet {
   }
 
   public LinkSet addAll(LinkSet other) {
-    other.rows.forEach(
-        (source, row) -> rows.computeIfAbsent(source, unused -> new BitSet()).or(row));
+    other.rows.forEach((source, row) -> rows.computeIfAbsent(source, _ -> new BitSet()).or(row));
     return this;
   }
 

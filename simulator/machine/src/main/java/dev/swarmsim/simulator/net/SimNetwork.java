@@ -317,7 +317,7 @@ public final class SimNetwork {
     Host known = hosts.get(name);
     return known != null
         ? known
-        : hosts.computeIfAbsent(name, unused -> new Host(name, new LocalClock(queue)));
+        : hosts.computeIfAbsent(name, _ -> new Host(name, new LocalClock(queue)));
   }
 
   /** Adds a process to its host, which is then up, and retransmits the data stalled for it. */

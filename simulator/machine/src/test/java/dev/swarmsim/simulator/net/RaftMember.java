@@ -74,7 +74,7 @@ final class RaftMember implements Transport.Listener<RaftEnvelope>, EffectPump.H
   }
 
   void start() {
-    var unused =
+    var _ =
         transport
             .listen()
             .addListener(listening -> {

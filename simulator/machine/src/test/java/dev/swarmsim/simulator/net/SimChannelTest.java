@@ -33,7 +33,7 @@ class SimChannelTest {
 
     loop(wires, "a")
         .execute(() -> {
-          var unused = loop(wires, "a").register(channel);
+          var _ = loop(wires, "a").register(channel);
           channel
               .connect(new SimAddress("b", 1))
               .addListener(
@@ -56,8 +56,8 @@ class SimChannelTest {
 
     loop(patient, "a")
         .execute(() -> {
-          var unused = loop(patient, "a").register(channel);
-          var unusedToo = channel.connect(new SimAddress("b", 1));
+          var _ = loop(patient, "a").register(channel);
+          var _ = channel.connect(new SimAddress("b", 1));
         });
     while (log.size() < 2 && queue.step()) {
       // Time jumps.

@@ -47,7 +47,7 @@ final class SimPlatform implements ClusterPlatform {
         wires.wiring(loop.gate()),
         disk,
         task -> {
-          var unused = loop.schedule(task, disk.syncNanos(), TimeUnit.NANOSECONDS);
+          var _ = loop.schedule(task, disk.syncNanos(), TimeUnit.NANOSECONDS);
         },
         gate::fail);
   }

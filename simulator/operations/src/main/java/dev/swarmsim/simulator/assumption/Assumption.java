@@ -38,7 +38,7 @@ public record Assumption(AssumptionForm form, List<String> arguments) {
         var assumption =
             new Assumption(
                 form, IntStream.rangeClosed(1, found.groupCount()).mapToObj(found::group).toList());
-        var unused = assumption.gapNanos();
+        var _ = assumption.gapNanos();
         assumption.checkPaths();
         return assumption;
       }

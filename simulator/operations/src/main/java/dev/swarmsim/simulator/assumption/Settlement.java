@@ -56,8 +56,7 @@ public record Settlement(Map<String, Assumption> lines, Optional<String> likely)
     var groups = new LinkedHashMap<Object, List<String>>();
     lines.forEach((doubt, line) ->
         groups
-            .computeIfAbsent(
-                line.form().takesNames() ? line.form() : line, unused -> new ArrayList<>())
+            .computeIfAbsent(line.form().takesNames() ? line.form() : line, _ -> new ArrayList<>())
             .add(doubt));
     var joined = new LinkedHashMap<Assumption, List<String>>();
     groups.forEach((key, doubts) ->

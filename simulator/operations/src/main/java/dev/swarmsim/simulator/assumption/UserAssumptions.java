@@ -60,7 +60,7 @@ public final class UserAssumptions {
   }
 
   private Map<String, Harm> acceptedBy(String line) {
-    return used.computeIfAbsent(line, unused -> new ConcurrentSkipListMap<>());
+    return used.computeIfAbsent(line, _ -> new ConcurrentSkipListMap<>());
   }
 
   /** Returns a doubt, unless a line of this form names its subject. */

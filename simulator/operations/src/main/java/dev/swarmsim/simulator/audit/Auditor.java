@@ -140,7 +140,7 @@ public final class Auditor {
               .advising(rule.advice())
               .dependingOn(harm.reason().doubt().stream().toList()));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private Survey survey(AuditedCopy copy, EventRuns runs) {
@@ -250,7 +250,7 @@ public final class Auditor {
       Optional<Object> event = suspect.trial().map(trial -> trial.event().batch());
       Object key = mixed ? event : List.of(suspect.rule(), event.orElse(suspect.id()));
       int repeat = repeats.merge(List.of(key, suspect.subject()), 1, Integer::sum);
-      batches.computeIfAbsent(List.of(key, repeat), unused -> new ArrayList<>()).add(suspect);
+      batches.computeIfAbsent(List.of(key, repeat), _ -> new ArrayList<>()).add(suspect);
     }
     return batches.values();
   }

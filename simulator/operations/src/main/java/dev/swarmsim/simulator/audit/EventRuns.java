@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,6 @@ final class EventRuns {
       String start = "In a run in which " + trial.clause() + ", ";
       harm.ifPresent(clause -> evidence.put(suspect.id(), start + clause + "."));
     }
-    return evidence;
+    return Collections.unmodifiableMap(evidence);
   }
 }

@@ -96,7 +96,7 @@ final class Survey {
     }
     for (Event event : chosen) {
       if (!samples.containsKey(event)) {
-        var unused = runs.start(event);
+        var _ = runs.start(event);
       }
     }
   }
@@ -173,7 +173,7 @@ final class Survey {
     Consumer<Weakness> learn =
         one -> {
           String key = one.rule().scope().isWide() ? "" : one.subject();
-          bySubject.computeIfAbsent(key, unused -> new ArrayList<>()).add(one);
+          bySubject.computeIfAbsent(key, _ -> new ArrayList<>()).add(one);
         };
     known.stream().filter(one -> !(one.proof() instanceof Weakness.Unexamined)).forEach(learn);
     var findings = new LinkedHashMap<String, ExaminedWeakness>();

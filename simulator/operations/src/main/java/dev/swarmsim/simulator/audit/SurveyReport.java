@@ -96,7 +96,7 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Accepted> accepte
         .map(Survey.Outcome::event)
         .forEach(event ->
             targets
-                .computeIfAbsent(event.kind(), unused -> new TreeSet<>(NaturalOrder.INSTANCE))
+                .computeIfAbsent(event.kind(), _ -> new TreeSet<>(NaturalOrder.INSTANCE))
                 .add(event.target()));
     return targets.keySet().stream()
         .map(kind -> kind.of(Prose.list(targets.get(kind))))

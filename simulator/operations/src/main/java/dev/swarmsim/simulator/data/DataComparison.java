@@ -40,7 +40,7 @@ public final class DataComparison {
     this.hasPeers = replicas > 1;
     for (ReplicaMounts replica : started) {
       bySlot.putIfAbsent(replica.slot(), replica);
-      byNode.computeIfAbsent(replica.node(), unused -> new ArrayList<>()).add(replica);
+      byNode.computeIfAbsent(replica.node(), _ -> new ArrayList<>()).add(replica);
     }
   }
 

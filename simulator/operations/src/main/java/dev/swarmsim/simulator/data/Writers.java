@@ -62,7 +62,7 @@ public final class Writers {
         seen.addAll(writers.conflicts(same));
       }
     }
-    return seen;
+    return List.copyOf(seen);
   }
 
   /** Returns the conflicts among replicas that run now. */
@@ -91,7 +91,7 @@ public final class Writers {
         var place = new Place(everywhere ? "" : replica.node(), storage.id(), storage.path());
         if (places.add(place)) {
           byPlace
-              .computeIfAbsent(place, unused -> new ArrayList<>())
+              .computeIfAbsent(place, _ -> new ArrayList<>())
               .add(new Writer(life, table.program(), mount, certain));
         }
       }

@@ -64,7 +64,7 @@ public final class Judge {
               Harm.Reason.of(detail));
       case Observation.Data data ->
           directories
-              .computeIfAbsent(List.of(data.kind(), data.subject()), unused -> new ArrayList<>())
+              .computeIfAbsent(List.of(data.kind(), data.subject()), _ -> new ArrayList<>())
               .add(data);
       case Observation.DoubtfulReplicas(var subject, var level, var reason) ->
           add(

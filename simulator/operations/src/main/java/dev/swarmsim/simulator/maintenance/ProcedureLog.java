@@ -54,7 +54,7 @@ public final class ProcedureLog {
 
   /** Notes that a replica of a workload waits for a node. */
   public void waits(String workload, Supplier<Harm.Reason> reason) {
-    waits.computeIfAbsent(workload, unused -> reason.get());
+    waits.computeIfAbsent(workload, _ -> reason.get());
   }
 
   /** Returns why a replica of a workload first had to wait. */

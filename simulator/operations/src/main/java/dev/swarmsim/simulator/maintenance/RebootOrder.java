@@ -59,7 +59,7 @@ public final class RebootOrder {
             first,
             rehearsal,
             first.isEmpty() ? 1 : runs.orElseGet(() -> Runs.usualCount(before, waiting.size())),
-            run -> rebootAll(upkeep, run, order, (unused, rest) -> rest.getFirst(), downNanos));
+            run -> rebootAll(upkeep, run, order, (_, rest) -> rest.getFirst(), downNanos));
     var turns = new LinkedHashMap<String, Attempts>();
     for (Runs<Turn<N>> same : all.grouped(run -> run, turn -> before.name(turn.node()))) {
       turns.put(
@@ -152,7 +152,7 @@ public final class RebootOrder {
         new Pass<>(
             run,
             upkeep.pictures(run),
-            rebootAll(upkeep, run, postponed, (unused, rest) -> rest.getFirst(), downNanos));
+            rebootAll(upkeep, run, postponed, (_, rest) -> rest.getFirst(), downNanos));
     return second.turns().size() == postponed.size() && second.hanging() < first.hanging()
         ? second
         : first;

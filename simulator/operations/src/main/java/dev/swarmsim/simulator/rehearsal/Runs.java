@@ -108,7 +108,7 @@ public record Runs<T>(List<T> results, int total) {
       var seen = new HashSet<Object>();
       for (R part : parts.apply(result)) {
         if (seen.add(key.apply(part))) {
-          groups.computeIfAbsent(key.apply(part), unused -> new ArrayList<>()).add(part);
+          groups.computeIfAbsent(key.apply(part), _ -> new ArrayList<>()).add(part);
         }
       }
     }

@@ -83,7 +83,7 @@ final class OutageCauses {
   }
 
   void node(String name, boolean down) {
-    var unused = down ? markedDown.add(name) : markedDown.remove(name);
+    var _ = down ? markedDown.add(name) : markedDown.remove(name);
   }
 
   /** Sets or clears what the cluster does about one service or task. */

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -103,7 +102,7 @@ final class TwinOperator {
     }
     Command command = queue.remove();
     busy = command.awaited();
-    CompletableFuture<?> unused =
+    var _ =
         command
             .files()
             .map(stage::commands)
@@ -132,7 +131,7 @@ final class TwinOperator {
                   DiagramRows.shortened(
                       printed.stderr().strip().replaceAll("\\s+", " "), MAX_ERROR_LENGTH)));
     }
-    CompletableFuture<?> unused =
+    var _ =
         stage
             .sleep(again ? Times.SECOND : 0)
             .thenRun(() -> {

@@ -145,7 +145,7 @@ final class DiagramMachines {
       for (String from : all) {
         for (String to : look.holdsMember(from) ? all : managers) {
           if (contains.test(from, to)) {
-            targets.computeIfAbsent(from, unused -> new ArrayList<>()).add(to);
+            targets.computeIfAbsent(from, _ -> new ArrayList<>()).add(to);
           }
         }
       }

@@ -74,7 +74,10 @@ public final class ReportPage {
     parts.put("checksSummary", Html.text(tested().summary()));
     parts.put(
         "checksOpen",
-        count(CheckResult.Outcome.BROKEN) > 1 || verdict().equals("undecided") ? " open" : "");
+        count(CheckResult.Outcome.BROKEN) > 1
+                || (!verdict().equals("failed") && count(CheckResult.Outcome.UNDECIDED) > 0)
+            ? " open"
+            : "");
     parts.put("cursor", VirtualTimes.clock(report.cursorNanos()));
     parts.put("data", data());
     parts.put("still", StillPicture.svg(report.recorder(), report.cursorNanos()));
@@ -215,7 +218,11 @@ public final class ReportPage {
         entry.failed()
             ? check.timeNanos().map(nanos -> " at " + VirtualTimes.clock(nanos)).orElse("")
             : "";
-    String text = entry.untested().orElseGet(() -> shownAbove(check) ? "" : explained(check));
+    String text =
+        entry
+            .untested()
+            .map(why -> "not tested: " + why)
+            .orElseGet(() -> shownAbove(check) ? "" : explained(check));
     String style = entry.untested().isPresent() ? "undecided" : entry.word();
     return "      <li class=\"%s\"><b role=\"img\" aria-label=\"%s\">%s</b>%s%s%s</li>\n"
         .formatted(

@@ -6,7 +6,7 @@ import {differs, html, setChildren, setText, spoken} from "../ui/dom.js";
 import {SECOND, clockText, plural} from "../ui/format.js";
 import {glyph} from "../ui/icons.js";
 
-/** @typedef {{text: string, state: "met" | "open" | "lost", values: string, always?: boolean, at?: number}} Goal */
+/** @typedef {{text: string, state: "met" | "open" | "lost" | "untested", values: string, always?: boolean, at?: number}} Goal */
 
 /**
  * As LiveTask.java writes it. Only an exercise has the fields from `title` on.
@@ -33,7 +33,8 @@ const POLL_MILLIS = 400;
 const IDLE_MILLIS = 120_000;
 /** The wait for goals to stay met passes in such pieces. */
 const PIECE = 6 * SECOND;
-const LOOKS = /** @type {const} */ ({met: ["good", "check", "met"], open: ["none", "wait", "not met yet"], lost: ["bad", "cross", "failed"]});
+const LOOKS = /** @type {const} */ ({
+  met: ["good", "check", "met"], open: ["none", "wait", "not met yet"], lost: ["bad", "cross", "failed"], untested: ["tight", "wait", "not tested"]});
 
 export class TaskPanel {
   /** @type {Task | null} */
@@ -184,7 +185,7 @@ function rules({faults, gone}) {
 function goalView({text, state, values, always, at}, ofExercise) {
   const [tone, icon, word] = LOOKS[state], facts = values.replace(/^.*?: /, "");
   // The author of an exercise has said it in words, so the facts would only repeat that as code.
-  const shown = ofExercise || state === "met" ? "" : facts;
+  const shown = ofExercise || state === "met" ? "" : state === "untested" ? `Not tested: ${values}` : facts;
   const note = state === "lost" ? `Failed at ${clockText(at ?? 0)}. ${shown}` : state === "met" && always ? "so far" : shown;
   return html("li", {class: `tone-${tone}`, "data-state": state, title: ofExercise && facts}, glyph(icon),
     html("span", {}, ofExercise ? rich(text) : text, spoken(`: ${word}.`), note && html("small", {}, note)));

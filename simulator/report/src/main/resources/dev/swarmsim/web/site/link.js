@@ -116,7 +116,7 @@ function withoutPunctuation(fragment) {
 function microsOf(time) {
   const parts = [...time.matchAll(/(\d+(?:\.\d+)?)(us|ms|s|m|h)/gy)];
   if (!time || parts.map(([whole]) => whole).join("") !== time) throw new Error(`Its time ${quoted(time)} is not a duration such as 90s or 1m30s.`);
-  const micros = Math.round(parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNITS[/** @type {keyof UNITS} */ (unit)], 0));
+  const micros = Math.round(parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNITS[/** @type {keyof typeof UNITS} */ (unit)], 0));
   if (micros > MAX_MICROS) throw new Error(TOO_LATE);
   return micros;
 }

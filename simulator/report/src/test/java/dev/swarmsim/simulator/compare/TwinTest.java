@@ -88,7 +88,7 @@ class TwinTest {
     var twin = new Twin(played.input());
     for (long nanos = 0; nanos < 60 * SECOND; nanos += 777_777_777) {
       twin.runTo(nanos);
-      var unused = twin.comparison();
+      var _ = twin.comparison();
     }
 
     assertEquals(

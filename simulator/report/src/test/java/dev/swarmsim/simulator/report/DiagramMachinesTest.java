@@ -30,7 +30,7 @@ class DiagramMachinesTest {
     ScenarioSpec scenario = RecordedRun.scenario("managers: 3, workers: " + workers, FAULTS);
     var stage = new DiagramRecorder(0, Long.MAX_VALUE / 4, 0);
 
-    var unused = ScenarioRun.run(scenario, RunSettings.DEFAULT.watchedBy(stage));
+    var _ = ScenarioRun.run(scenario, RunSettings.DEFAULT.watchedBy(stage));
 
     assertEquals(List.of("up", "off", "up"), values(stage, "machine", "w1"));
     assertEquals(List.of("up", "paused", "up"), values(stage, "machine", "w2"));

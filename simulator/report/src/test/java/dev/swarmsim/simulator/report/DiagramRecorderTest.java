@@ -48,7 +48,7 @@ cluster: {managers: 3, workers: 2}
   }
 
   private void docker(String line) {
-    var unused = stage.commands().type("docker", "m1", line, TimeUnit.MINUTES.toNanos(1));
+    var _ = stage.commands().type("docker", "m1", line, TimeUnit.MINUTES.toNanos(1));
   }
 
   private void pass(long seconds) {

@@ -136,7 +136,7 @@ class ReportRecorderTest {
   void liveRecordingGetsReasonsOnlyOnRequest() {
     var diagram = new DiagramRecorder(0);
     var explained = new Explainer();
-    var unused =
+    var _ =
         ScenarioRun.run(
             RecordedRun.scenario("managers: 1", ""),
             RunSettings.DEFAULT.watchedBy(explained).watchedBy(diagram));

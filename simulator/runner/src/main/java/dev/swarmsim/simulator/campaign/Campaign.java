@@ -81,7 +81,7 @@ public final class Campaign {
    * @param results receives each finished run, one at a time
    * @return why the campaign stopped
    */
-  public CampaignStopReason run(ExecutorService threads, int jobs, Consumer<JudgedRun> results)
+  public CampaignStopReason run(ExecutorService threads, int jobs, Consumer<TestedRun> results)
       throws InterruptedException {
     beganNanos = nanoClock.getAsLong();
     var queue = new RunQueue(scenarios, this::includes);
@@ -104,13 +104,13 @@ public final class Campaign {
     return shard.takes(next.seed()) && !done.contains(next.scenario().name(), next.seed());
   }
 
-  private void work(RunQueue queue, Consumer<JudgedRun> results) {
+  private void work(RunQueue queue, Consumer<TestedRun> results) {
     while (stopped().isEmpty()) {
       Optional<RunQueue.PendingRun> next = queue.next();
       if (next.isEmpty()) {
         return;
       }
-      JudgedRun run = trial.run(next.get().scenario(), next.get().seed());
+      TestedRun run = trial.run(next.get().scenario(), next.get().seed());
       if (run.result().verdict() != RunRecord.Verdict.HELD) {
         failures.incrementAndGet();
       }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.campaign;
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
 import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.run.Failure;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,8 +29,13 @@ public final class CampaignTotals {
   private final SortedMap<String, Alike> groups = new TreeMap<>();
   private final SortedMap<String, Long> reached = new TreeMap<>();
   private final SortedMap<String, SortedMap<String, Long>> statements = new TreeMap<>();
+
+  /** For each scenario, what all its runs have left untested. */
+  private final SortedMap<String, SortedMap<String, String>> untested = new TreeMap<>();
+
   private long runs;
   private long repeated;
+  private long partial;
   private long virtualNanos;
   private long events;
   private long wallNanos;
@@ -80,13 +86,25 @@ public final class CampaignTotals {
     }
   }
 
+  /** Adds a run with its statements. Internal: not a supported API. */
+  public void addJudged(JudgedRun run) {
+    addTested(
+        new TestedRun(
+            run.result(), run.reason(), run.why(), run.statements(), new TreeMap<>(), false));
+  }
+
   /**
    * Adds a run with what it has tested.
    *
    * <p>Internal: not a supported API.
    */
-  public void addJudged(JudgedRun run) {
+  public void addTested(TestedRun run) {
     addWithReason(new CampaignRun(run.result(), run.reason(), run.why()));
+    partial += run.partial() ? 1 : 0;
+    SortedMap<String, String> common =
+        untested.computeIfAbsent(run.result().scenario(), first -> new TreeMap<>(run.untested()));
+    common.keySet().retainAll(run.untested().keySet());
+    common.replaceAll((name, why) -> Collections.max(List.of(why, run.untested().get(name))));
     for (String statement : run.statements()) {
       statements
           .computeIfAbsent(run.result().scenario(), first -> new TreeMap<>())
@@ -101,6 +119,25 @@ public final class CampaignTotals {
    */
   public SortedMap<String, SortedMap<String, Long>> statements() {
     return Collections.unmodifiableSortedMap(statements);
+  }
+
+  /**
+   * Describes each expectation that no run has tested, and each listed command that has never
+   * succeeded. A campaign with one of these is undecided, even if no run has failed.
+   */
+  public List<String> untested() {
+    var lines = new ArrayList<String>();
+    untested.forEach((scenario, all) ->
+        all.forEach((name, why) ->
+            lines.add(
+                "no run of %s has tested %s (%s)"
+                    .formatted(scenario, name, why.isEmpty() ? "it was never drawn" : why))));
+    return lines;
+  }
+
+  /** Returns how many of the runs that count as held have left an expectation untested. */
+  public long partlyTested() {
+    return partial;
   }
 
   private static String prefix(RunRecord run) {

@@ -40,11 +40,11 @@ public record RunRecord(
 
   /** Possible outcomes of a run. */
   public enum Verdict {
-    /** All its expectations held. */
+    /** All the expectations that it has tested held. */
     HELD,
     /** An expectation failed. */
     BROKEN,
-    /** No expectation failed, but a checker exhausted its budget. */
+    /** No expectation failed, but a fact could not be known, or a search exhausted its budget. */
     UNKNOWN,
     /** A second run with the same seed diverged. */
     NOT_DETERMINISTIC,

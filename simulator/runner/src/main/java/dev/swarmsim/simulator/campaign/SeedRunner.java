@@ -2,19 +2,26 @@ package dev.swarmsim.simulator.campaign;
 
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.cluster.reason.FailureReason;
 import dev.swarmsim.simulator.diagnosis.ReasonWatch;
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.record.Determinism;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.NetworkModel.Wire;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.SwarmPlan;
+import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.verdict.RunVerdict;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -28,6 +35,7 @@ import java.util.function.LongSupplier;
 final class SeedRunner {
   private static final int REPEATED_ONE_IN = 20;
   private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
+  private static final String FAULTS = "any random fault";
   private static final String DETERMINISM = "determinism";
 
   private final RunSettings options;
@@ -38,34 +46,52 @@ final class SeedRunner {
     this.nanoClock = nanoClock;
   }
 
-  JudgedRun run(ScenarioSpec scenario, long seed) {
+  TestedRun run(ScenarioSpec scenario, long seed) {
     var reasons = new ReasonWatch();
     var statements = new ArrayList<String>();
-    RunRecord run = run(scenario, seed, reasons, statements);
+    var untested = new TreeMap<String, String>();
+    RunRecord run = run(scenario, seed, reasons, statements, untested);
     Optional<FailureReason> reason = run.failure().flatMap(reasons::of);
-    return new JudgedRun(
+    return new TestedRun(
         run,
         reason.map(FailureReason::key).orElse(""),
         reason.flatMap(one -> one.sentence(scenario.orchestrator().words())).orElse(""),
-        statements);
+        statements,
+        untested,
+        run.verdict() == Verdict.HELD
+            && reasons.failures().isEmpty()
+            && reasons.untested().stream().anyMatch(one -> !one.allowed()));
   }
 
   private RunRecord run(
-      ScenarioSpec scenario, long seed, ReasonWatch reasons, List<String> statements) {
+      ScenarioSpec scenario,
+      long seed,
+      ReasonWatch reasons,
+      List<String> statements,
+      Map<String, String> untested) {
     long began = nanoClock.getAsLong();
     try {
-      RunResult result = once(scenario, options.withSeed(seed).watchedBy(reasons));
+      ScenarioRun run = ScenarioRun.open(scenario, options.withSeed(seed).watchedBy(reasons));
+      RunResult result = run.finish();
+      // What a scenario that is meant to fail leaves untested does not matter.
+      if (scenario.verdict() instanceof ExpectedVerdict.Holds) {
+        reasons.untested().stream()
+            .filter(one -> !one.allowed())
+            .forEach(one -> untested.put(one.check().name(), one.check().detail()));
+        untested.putAll(failedDraws(scenario, seed, run));
+      }
       statements.addAll(RunVerdict.of(scenario, result).statements());
       boolean repeated = isRepeated(seed);
       Optional<Failure> differs = repeated ? differs(scenario, seed, result) : Optional.empty();
-      Verdict verdict = differs.isPresent() ? Verdict.NOT_DETERMINISTIC : verdict(result);
+      Verdict verdict =
+          differs.isPresent() ? Verdict.NOT_DETERMINISTIC : verdict(scenario, result, reasons);
       return new RunRecord(
           scenario.name(),
           seed,
           verdict,
           differs.isPresent()
               ? differs
-              : verdict == Verdict.HELD ? Optional.empty() : failure(scenario, result),
+              : verdict == Verdict.HELD ? Optional.empty() : failure(scenario, result, reasons),
           result.traceHash(),
           result.virtualNanos(),
           result.events(),
@@ -112,25 +138,66 @@ final class SeedRunner {
             "the same seed produced a different trace over the other wire\n" + where));
   }
 
-  private static Verdict verdict(RunResult result) {
+  /**
+   * Returns the listed commands that have not succeeded in a run, and its faults if all missed or
+   * came too late.
+   */
+  private static Map<String, String> failedDraws(
+      ScenarioSpec scenario, long seed, ScenarioRun run) {
+    var failed = new TreeMap<String, String>();
+    if (scenario.swarm().isEmpty() || scenario.provisos().mayBeUntested(Provisos.RANDOM)) {
+      return failed;
+    }
+    scenario.swarm().get().commands().forEach(kind -> failed.put(title(kind), ""));
+    if (scenario.swarm().get().pick().high().longValue() > 0) {
+      failed.put(FAULTS, "");
+    }
+    if (run.drewTooLate()) {
+      failed.put("an expectation under random faults", ScenarioRun.LATE_DRAWS);
+    }
+    Map<String, SwarmPlan.Kind> commands = ScenarioGenerator.commandKinds(scenario, seed);
+    for (Step step : run.stage().scenario().steps()) {
+      if (step.line() == 0 && step.id().isPresent()) {
+        String id = step.id().get();
+        failed.computeIfPresent(
+            commands.containsKey(id) ? title(commands.get(id)) : FAULTS,
+            (title, before) -> run.whyNotSucceeded(id).map(Passwords::hide).orElse(null));
+      }
+    }
+    return failed;
+  }
+
+  private static String title(SwarmPlan.Kind command) {
+    return "the command " + Passwords.hide(command.written());
+  }
+
+  /** Another seed may test what this one has not, so the campaign judges that at its end. */
+  private static Verdict verdict(ScenarioSpec scenario, RunResult result, ReasonWatch reasons) {
     if (result.held()) {
       return Verdict.HELD;
     }
-    return has(result, CheckResult.Outcome.UNDECIDED) && !has(result, CheckResult.Outcome.BROKEN)
-        ? Verdict.UNKNOWN
-        : Verdict.BROKEN;
+    long undecided = count(result, CheckResult.Outcome.UNDECIDED);
+    if (undecided == 0 || count(result, CheckResult.Outcome.BROKEN) > 0) {
+      return Verdict.BROKEN;
+    } else if (undecided > reasons.untested().size()) {
+      return Verdict.UNKNOWN;
+    }
+    return scenario.verdict() instanceof ExpectedVerdict.Holds ? Verdict.HELD : Verdict.BROKEN;
   }
 
-  private static boolean has(RunResult result, CheckResult.Outcome outcome) {
-    return result.checks().stream().anyMatch(check -> check.outcome() == outcome);
+  private static long count(RunResult result, CheckResult.Outcome outcome) {
+    return result.checks().stream().filter(check -> check.outcome() == outcome).count();
   }
 
-  private static Optional<Failure> failure(ScenarioSpec scenario, RunResult result) {
+  private static Optional<Failure> failure(
+      ScenarioSpec scenario, RunResult result, ReasonWatch reasons) {
+    List<CheckResult> untested = reasons.untested().stream().map(UntestedCheck::check).toList();
     return result
         .failure(scenario.cluster())
         .or(() ->
             result.checks().stream()
                 .filter(check -> check.outcome() == CheckResult.Outcome.UNDECIDED)
+                .filter(check -> !untested.contains(check))
                 .findFirst()
                 .map(check ->
                     Failure.of(

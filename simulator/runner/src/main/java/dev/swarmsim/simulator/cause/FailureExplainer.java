@@ -13,11 +13,14 @@ import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.scenario.expression.Sample;
+import dev.swarmsim.simulator.shrink.KeptSteps;
 import dev.swarmsim.simulator.verdict.RunVerdict;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
@@ -28,12 +31,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Explains the failed checks of a run by running it again. Every command and the testkit use it, so
  * they give the same reasons.
  */
 public final class FailureExplainer implements ClusterObserver {
+
+  /** Shrinking may search this many times longer. */
+  private static final int SHRINK_FACTOR = 5;
 
   private final Map<Condition, Since> conditions = new LinkedHashMap<>();
   private final List<FaultBegan> begun = new ArrayList<>();
@@ -54,6 +62,41 @@ public final class FailureExplainer implements ClusterObserver {
    */
   public static List<FailureExplanation> explain(
       ScenarioSpec given, RunSettings settings, RunResult result) {
+    return explain(
+        given,
+        settings,
+        result,
+        new Reruns(result, Reruns.MAX_EVENTS, () -> false),
+        Integer.MAX_VALUE);
+  }
+
+  /**
+   * Runs a scenario, and finds the steps that its first failure needs, for shrinking. That may take
+   * longer than an explanation.
+   *
+   * @param scenario without random choices
+   * @param stopped ends the search early
+   */
+  public static KeptSteps keptSteps(
+      ScenarioSpec scenario, RunSettings settings, BooleanSupplier stopped) {
+    RunResult result = ScenarioRun.run(scenario, settings.unwatched().withSeed(scenario.seed()));
+    var reruns = new Reruns(result, SHRINK_FACTOR * Reruns.MAX_EVENTS, stopped);
+    for (FailureExplanation first : explain(scenario, settings, result, reruns, 1)) {
+      NeededSteps needed = first.needed();
+      List<Set<Integer>> groups =
+          needed.together()
+              ? List.of(needed.steps().stream().map(Step::line).collect(Collectors.toSet()))
+              : needed.steps().stream().map(step -> Set.of(step.line())).toList();
+      if (needed.finding() != NeededSteps.Finding.OUT_OF_BUDGET) {
+        return new KeptSteps(
+            groups, needed.finding().compareTo(NeededSteps.Finding.NOTHING_FAILS) <= 0);
+      }
+    }
+    return KeptSteps.anyFault(scenario);
+  }
+
+  private static List<FailureExplanation> explain(
+      ScenarioSpec given, RunSettings settings, RunResult result, Reruns reruns, int maxFailures) {
     // Taking a step away says nothing about why a run differs from a real cluster.
     Set<String> seen = RunVerdict.seenTitles(given);
     boolean onlyDiffers =
@@ -74,9 +117,8 @@ public final class FailureExplainer implements ClusterObserver {
       return List.of();
     }
 
-    var reruns = new Reruns(result);
     var explanations = new ArrayList<FailureExplanation>();
-    for (FailureReason reason : reasons.failures()) {
+    for (FailureReason reason : reasons.failures().stream().limit(maxFailures).toList()) {
       Failed then = explainer.failed.get(explanations.size());
       var before = new TreeMap<String, FaultBegan>();
       explainer.begun.subList(0, then.steps()).forEach(step -> before.putIfAbsent(step.id(), step));
@@ -84,7 +126,7 @@ public final class FailureExplainer implements ClusterObserver {
       explanations.add(
           new FailureExplanation(reason, then.since(), needed, scenario.orchestrator().words()));
     }
-    return explanations;
+    return List.copyOf(explanations);
   }
 
   /** A step without an id draws its targets by its position, which must not shift. */
@@ -102,7 +144,7 @@ public final class FailureExplainer implements ClusterObserver {
               step.mayFail(),
               step.when()));
     }
-    return scenario.but().steps(steps).verdict(new ExpectedVerdict.Holds()).build();
+    return Provisos.keepingEnd(scenario).steps(steps).verdict(new ExpectedVerdict.Holds()).build();
   }
 
   /**
@@ -115,8 +157,9 @@ public final class FailureExplainer implements ClusterObserver {
             .map(CheckResult::name)
             .toList();
     ScenarioRun run = ScenarioRun.open(scenario, settings.watchedBy(this));
-    for (Claim claim : scenario.expect().claims()) {
-      if (broken.contains(claim.title())) {
+    for (StatedClaim stated : scenario.statedClaims()) {
+      Claim claim = stated.claim();
+      if (broken.contains(stated.title())) {
         ConditionWatch.start(
             run.stage().cluster(), claim.that(), sample -> saw(claim.that(), sample));
       }

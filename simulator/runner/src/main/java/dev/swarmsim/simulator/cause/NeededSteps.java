@@ -11,9 +11,11 @@ import java.util.List;
  * @param together whether all must be taken away; otherwise any one is enough
  */
 public record NeededSteps(Finding finding, List<Step> steps, boolean together) {
-  /** What the search has found. The first three are what happens without the steps. */
+  /** What the search has found. The first four are what happens without the steps. */
   public enum Finding {
     RUN_PASSES,
+    /** The run is undecided, since something that depends on the steps is then untested. */
+    NOTHING_FAILS,
     CHECK_PASSES,
     /** The check fails later, or the run ends before it is decided. */
     FAILURE_GOES,
@@ -35,7 +37,9 @@ public record NeededSteps(Finding finding, List<Step> steps, boolean together) {
   String sentence() {
     return switch (finding) {
       case RUN_PASSES -> "The run passes without " + named() + ".";
-      case CHECK_PASSES -> "This check passes without " + named() + ", but another one fails.";
+      case NOTHING_FAILS -> "Nothing fails without " + named() + ".";
+      case CHECK_PASSES ->
+          "If you leave out " + named() + ", this check passes, but another one fails.";
       case FAILURE_GOES ->
           "This failure does not happen without " + named() + ", but a later one does.";
       case NO_FAULT_NEEDED -> "It needs no fault to fail in this way.";

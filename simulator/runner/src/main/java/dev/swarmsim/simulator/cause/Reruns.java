@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.cause;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.cluster.reason.FailureReason;
 import dev.swarmsim.simulator.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.run.CheckResult;
@@ -9,6 +10,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs variants of a scenario within a budget. The budget counts runs and events, and not real
@@ -22,6 +24,8 @@ final class Reruns {
   private static final long EVENTS_PER_MACHINE = 200;
 
   private final long eventsOfWholeRun;
+  private final long maxEvents;
+  private final BooleanSupplier stopped;
   private int runs;
   private long events;
 
@@ -29,16 +33,26 @@ final class Reruns {
   static final class ExhaustedException extends RuntimeException {}
 
   /** The result of a variant, and the reasons of its failures. */
-  record Rerun(boolean held, List<CheckResult> checks, List<FailureReason> failures) {
+  record Rerun(
+      boolean held,
+      List<CheckResult> checks,
+      List<FailureReason> failures,
+      List<UntestedCheck> untested) {
     /** Returns how it has failed a check of the original run. */
     Optional<FailureReason> failureOf(CheckResult check) {
       return failures.stream().filter(failure -> isSame(failure.check(), check)).findFirst();
     }
 
+    /** A variant is cut short, and may lack the check's occasion, so untested counts too. */
     boolean passes(CheckResult check) {
-      return failureOf(check).isEmpty()
-          && checks.stream()
+      return untested.stream().anyMatch(one -> isSame(one.check(), check))
+          || checks.stream()
               .anyMatch(one -> isSame(one, check) && one.outcome() == CheckResult.Outcome.HELD);
+    }
+
+    boolean lacksSubjectOf(CheckResult check) {
+      return untested.stream()
+          .anyMatch(one -> isSame(one.check(), check) && one.gap() == UntestedCheck.Gap.SUBJECT);
     }
 
     private static boolean isSame(CheckResult one, CheckResult other) {
@@ -46,17 +60,22 @@ final class Reruns {
     }
   }
 
-  Reruns(RunResult original) {
+  /**
+   * @param stopped ends the budget early
+   */
+  Reruns(RunResult original, long maxEvents, BooleanSupplier stopped) {
+    this.maxEvents = maxEvents;
+    this.stopped = stopped;
     this.eventsOfWholeRun = original.events();
   }
 
   /** Returns whether what is left should be kept for runs that decide a finding. */
   boolean isHalfSpent() {
-    return runs > MAX_RUNS / 2 || events > MAX_EVENTS / 2;
+    return runs > MAX_RUNS / 2 || events > maxEvents / 2;
   }
 
   Rerun run(ScenarioSpec scenario, RunSettings settings) {
-    if (runs >= MAX_RUNS || events + eventsOfWholeRun > MAX_EVENTS) {
+    if (runs >= MAX_RUNS || events + eventsOfWholeRun > maxEvents || stopped.getAsBoolean()) {
       throw new ExhaustedException();
     }
     var reasons = new ReasonWatch();
@@ -65,11 +84,11 @@ final class Reruns {
     try {
       RunResult result = ScenarioRun.run(scenario, settings.watchedBy(reasons));
       events += result.events();
-      return new Rerun(result.held(), result.checks(), reasons.failures());
+      return new Rerun(result.held(), result.checks(), reasons.failures(), reasons.untested());
     } catch (IllegalStateException | IllegalArgumentException unplayable) {
       // A variant that cannot be played shows nothing, and must not hide the original's verdict.
       events += eventsOfWholeRun;
-      return new Rerun(false, List.of(), List.of());
+      return new Rerun(false, List.of(), List.of(), List.of());
     }
   }
 }

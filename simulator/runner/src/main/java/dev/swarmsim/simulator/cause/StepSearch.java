@@ -106,6 +106,8 @@ final class StepSearch {
     if (needed.isEmpty()) {
       return amongRedundantFaults(suspects);
     }
+    // Commands come first, so that a fault stays if chance clears all others.
+    needed.addAll(0, neededCommands(bystanders));
     for (Step step : List.copyOf(needed)) {
       if (needed.size() > 1 && canFailWithout(plus(bystanders, List.of(step)), suspects)) {
         needed.remove(step);
@@ -129,14 +131,35 @@ final class StepSearch {
     return confirmed(minimal(removed, this::passesWithout), true);
   }
 
-  /** Names only the latest command that helps: the earlier ones create what it acts on. */
+  /** The command that creates the check's subject is named only if no other one helps. */
   private NeededSteps amongCommands() {
+    List<Step> needed = neededCommands(faults);
+    if (!needed.isEmpty()) {
+      return confirmed(needed, false);
+    }
     for (Step command : commands.reversed()) {
-      if (passesWithout(plus(faults, List.of(command))) && passesWithout(List.of(command))) {
+      if (helps(command, faults)) {
         return confirmed(List.of(command), false);
       }
     }
     return NeededSteps.none(Finding.NO_FAULT_NEEDED);
+  }
+
+  /** Returns the commands without which the check has its subject and passes, latest first. */
+  private List<Step> neededCommands(List<Step> bystanders) {
+    var needed = new ArrayList<Step>();
+    for (Step command : commands.reversed()) {
+      if (!reruns.isHalfSpent()
+          && helps(command, bystanders)
+          && !without(List.of(command)).lacksSubjectOf(failure.check())) {
+        needed.add(command);
+      }
+    }
+    return needed;
+  }
+
+  private boolean helps(Step command, List<Step> bystanders) {
+    return passesWithout(plus(bystanders, List.of(command))) && passesWithout(List.of(command));
   }
 
   /** Returns whether other random draws, from the first suspect on, bring the failure back. */
@@ -160,7 +183,9 @@ final class StepSearch {
     var findings = EnumSet.of(Finding.RUN_PASSES);
     for (List<Step> removed : together ? List.of(steps) : steps.stream().map(List::of).toList()) {
       Reruns.Rerun whole = reruns.run(lacking(removed), settings);
-      if (!whole.held()) {
+      if (!whole.held() && whole.failures().isEmpty() && whole.passes(failure.check())) {
+        findings.add(Finding.NOTHING_FAILS);
+      } else if (!whole.held()) {
         findings.add(whole.passes(failure.check()) ? Finding.CHECK_PASSES : Finding.FAILURE_GOES);
       }
     }

@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.scenario.expression.Expression;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,10 @@ import java.util.function.Function;
 final class FactReasons {
   /** Enough requests to a node to meet each of its backends in all but very large workloads. */
   private static final int PREVIEWED_REQUESTS = 64;
+
+  /** What a container does because of its image or its settings. */
+  private static final Set<Kind> OF_TEMPLATE =
+      EnumSet.of(Kind.EXITED, Kind.CANNOT_START, Kind.NOT_READY);
 
   private final SimCluster cluster;
   private final ClusterView view;
@@ -233,13 +238,31 @@ final class FactReasons {
     if (surplus > 0) {
       reasons.add(ofSurplus(workload));
     } else if (!missing.isEmpty()) {
-      return FactReason.decisive(missing, reasons);
+      return withRelease(FactReason.decisive(missing, reasons), workload);
     } else if (surplus < 0) {
       reasons.add(Kind.NOT_CREATED.of(workload));
     } else if (known) {
       return List.of(Kind.AS_SPECIFIED.of(workload));
     }
-    return reasons;
+    return List.copyOf(reasons);
+  }
+
+  /** Names the release beside the first reason that it may have caused. */
+  private List<FactReason> withRelease(List<FactReason> reasons, String workload) {
+    var named = new ArrayList<>(reasons);
+    for (FactReason reason : reasons) {
+      boolean unexplainedStop = reason.kind() == Kind.REPLACING && reason.quote().isEmpty();
+      if (unexplainedStop || OF_TEMPLATE.contains(reason.kind())) {
+        String start = reason.quote().isEmpty() ? "" : reason.quote() + "; ";
+        cluster
+            .diagnosis()
+            .latestRelease(workload)
+            .ifPresent(
+                release -> named.set(reasons.indexOf(reason), reason.quoting(start + release)));
+        break;
+      }
+    }
+    return named;
   }
 
   private FactReason ofSurplus(String workload) {

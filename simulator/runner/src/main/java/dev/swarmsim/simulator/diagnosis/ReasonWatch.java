@@ -4,6 +4,7 @@ import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.cluster.reason.FailureReason;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
@@ -18,6 +19,7 @@ import java.util.Optional;
 /** Observer that notes the reason of each check that fails. Add it before the cluster boots. */
 public final class ReasonWatch implements ClusterObserver {
   private final List<FailureReason> failures = new ArrayList<>();
+  private final List<UntestedCheck> untested = new ArrayList<>();
   private LeaderLoss leaderLoss;
   private FactReasons reasons;
 
@@ -27,6 +29,16 @@ public final class ReasonWatch implements ClusterObserver {
   /** Returns the failed checks, in the order in which they failed. */
   public List<FailureReason> failures() {
     return List.copyOf(failures);
+  }
+
+  /** Returns the checks that the run has not tested. */
+  public List<UntestedCheck> untested() {
+    return List.copyOf(untested);
+  }
+
+  @Override
+  public void checkUntested(UntestedCheck check) {
+    untested.add(check);
   }
 
   /** Returns the reason of the run's failure. */

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
@@ -16,7 +17,9 @@ import dev.swarmsim.simulator.scenario.read.Variation;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -38,6 +41,7 @@ public final class ScenarioGenerator {
   private final ScenarioSpec scenario;
   private final SwarmPlan plan;
   private final RandomStreams streams;
+  private final Map<String, SwarmPlan.Kind> kindsById = new LinkedHashMap<>();
 
   private ScenarioGenerator(
       ClusterLayout whole, ScenarioSpec scenario, SwarmPlan plan, RandomStreams streams) {
@@ -65,6 +69,15 @@ public final class ScenarioGenerator {
     return new ScenarioGenerator(scenario.cluster(), varied, plan, streams).concrete();
   }
 
+  /** Returns the entry under {@code commands} from which a seed draws each command, by its id. */
+  public static Map<String, SwarmPlan.Kind> commandKinds(ScenarioSpec scenario, long seed) {
+    var generator =
+        new ScenarioGenerator(
+            scenario.cluster(), scenario, scenario.swarm().orElseThrow(), new RandomStreams(seed));
+    var _ = generator.commands();
+    return generator.kindsById;
+  }
+
   private ScenarioSpec concrete() {
     var steps = new ArrayList<>(scenario.steps());
     List<Step> commands = commands();
@@ -72,7 +85,11 @@ public final class ScenarioGenerator {
     steps.addAll(faults(commands));
     // At equal times the file's steps come first, then commands, then faults.
     steps.sort(Comparator.comparingLong(Step::atNanos));
-    return scenario.but().seed(streams.seed()).swarm(Optional.empty()).steps(steps).build();
+    return Provisos.keepingEnd(scenario)
+        .seed(streams.seed())
+        .swarm(Optional.empty())
+        .steps(steps)
+        .build();
   }
 
   private List<Step> commands() {
@@ -85,7 +102,9 @@ public final class ScenarioGenerator {
       String id = "o" + i;
       RandomGenerator random = streams.stream("swarm", id);
       long at = drawTime(random);
-      Template command = plan.commands().get(random.nextInt(plan.commands().size())).template();
+      SwarmPlan.Kind kind = plan.commands().get(random.nextInt(plan.commands().size()));
+      kindsById.put(id, kind);
+      Template command = kind.template();
       drawn.add(
           read(
               "{on: a-live-manager, %s: %s}"

@@ -69,7 +69,7 @@ public final class StepDraws {
       }
       drawn.add(next.apply(first.id().orElseThrow() + "-" + i, at));
     }
-    return drawn;
+    return List.copyOf(drawn);
   }
 
   /** Rounds down to a multiple of {@link #GRAIN_NANOS}. */

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.verdict.RunVerdict;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
@@ -72,7 +73,12 @@ public final class RunRecorder {
   /** Returns the recording of the finished run. */
   public Recording recording(RunResult result) {
     ScenarioSpec lock =
-        Lock.concrete(scenario, options, result.seed(), lockInputs.began, lockInputs.files);
+        Lock.concrete(
+            Provisos.forFile(scenario, result.virtualNanos()),
+            options,
+            result.seed(),
+            lockInputs.began,
+            lockInputs.files);
     return new Recording(
         result,
         RunVerdict.of(scenario, result),

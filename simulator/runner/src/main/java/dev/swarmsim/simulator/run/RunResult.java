@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.run;
 
-import dev.swarmsim.simulator.cluster.steps.Ledger;
+import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ClusterPlan;
 import java.util.Collections;
@@ -15,8 +15,8 @@ import java.util.TreeMap;
  *
  * @param scenario the scenario's name
  * @param seed the seed of all random streams
- * @param held whether the scenario's expectations held; a scenario that expects a check to break
- *     holds when exactly that check broke
+ * @param held whether the scenario's expectations were tested, and held; a scenario that expects a
+ *     check to break holds when exactly that check broke
  * @param traceHash hash over every event of the run, 16 hexadecimal digits
  * @param virtualNanos duration in virtual nanoseconds
  * @param events how many events happened
@@ -34,8 +34,11 @@ public record RunResult(
     List<CheckResult> checks,
     List<String> findings,
     SortedMap<String, Long> marks) {
-  /** Start of a finding about an expectation that was not evaluated, or had nothing to examine. */
-  public static final String NOT_CHECKED = Ledger.NOT_CHECKED;
+  /**
+   * Start of the testkit's message about an expectation that was not tested. In a result, such a
+   * check is undecided.
+   */
+  public static final String NOT_CHECKED = UntestedCheck.PREFIX;
 
   public RunResult {
     checks = List.copyOf(checks);

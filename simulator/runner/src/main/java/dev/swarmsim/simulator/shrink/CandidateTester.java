@@ -1,11 +1,7 @@
 package dev.swarmsim.simulator.shrink;
 
-import dev.swarmsim.simulator.scenario.Fault;
-import dev.swarmsim.simulator.scenario.FaultCatalogue;
-import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.ArrayList;
@@ -14,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,7 +20,8 @@ import java.util.function.Predicate;
  * Runs shrink candidates concurrently, caches their results, and keeps the best so far.
  *
  * <p>Each candidate is written and parsed again before it runs, so the resulting file is exactly
- * what was tested. A candidate that does not parse is discarded.
+ * what was tested. A candidate that does not parse is discarded. Its steps keep their lines, which
+ * identify them.
  */
 final class CandidateTester {
   /** A scenario that reproduces the symptom, and its result. */
@@ -50,10 +46,9 @@ final class CandidateTester {
   private final Map<String, Trial.Result> known = new ConcurrentHashMap<>();
   private final AtomicInteger runs = new AtomicInteger();
   private final AtomicInteger repeats = new AtomicInteger();
-  private Reproduction best;
+  private volatile Reproduction best;
 
-  /** The kinds of fault without which a candidate must not fail; empty for no such rule. */
-  private volatile Set<String> neededKinds = Set.of();
+  private volatile KeptSteps kept = KeptSteps.NONE;
 
   CandidateTester(
       Trial trial,
@@ -81,41 +76,33 @@ final class CandidateTester {
   }
 
   /**
-   * Finds the kinds of fault that the best scenario needs to fail. From now on a candidate must
-   * need them too, so that a fault which was harmless cannot take their place in a smaller cluster.
+   * Finds the steps that the best scenario needs to fail. From now on a candidate is a pair: it
+   * must fail, and pass without those steps.
    */
-  void keepNeedForFault() {
-    var all = new TreeSet<String>();
-    best().steps().forEach(step -> faultKind(step).ifPresent(all::add));
-    var needed = new TreeSet<>(all);
-    needed.removeIf(kind -> timedOut() || failsWithout(best(), Set.of(kind)));
-    // If several kinds each suffice, none is needed by itself.
-    Set<String> kinds = needed.isEmpty() ? all : needed;
-    neededKinds = failsWithout(best(), kinds) ? Set.of() : kinds;
+  void keepCause(KeptSteps.Search search) {
+    KeptSteps found = search.in(best(), this::timedOut);
+    kept = keepsCause(best, found) ? found : KeptSteps.NONE;
   }
 
-  private boolean keepsNeedForFault(Reproduction candidate) {
-    return neededKinds.isEmpty() || !failsWithout(candidate.scenario(), neededKinds);
-  }
-
-  private static Optional<String> faultKind(Step step) {
-    return step.action() instanceof Fault fault
-            && !FaultCatalogue.has(fault, FaultKind.Trait.RECOVERY)
-        ? Optional.of(FaultCatalogue.kindOf(fault).name())
-        : Optional.empty();
-  }
-
-  /** Returns whether a failing scenario also fails its check without the faults of some kinds. */
-  private boolean failsWithout(ScenarioSpec scenario, Set<String> kinds) {
-    List<Step> others =
-        scenario.steps().stream()
-            .filter(step -> faultKind(step).filter(kinds::contains).isEmpty())
-            .toList();
-    if (others.size() == scenario.steps().size()) {
-      return true;
+  private boolean keepsCause(Reproduction shown, KeptSteps steps) {
+    // A step that fails only in the smaller scenario, such as an unfinished one, changes its story.
+    if (!steps.groups().isEmpty() && best.ran().alone() && !shown.ran().alone()) {
+      return false;
     }
-    ScenarioSpec calm = ScenarioEdits.withSteps(scenario, others);
-    return symptom.isCheckFailedBy(run(ScenarioWriter.write(calm), calm));
+    // The run without the steps lasts at least as long as the one that has failed.
+    long endNanos = Math.max(shown.scenario().endsNanos(), shown.ran().endNanos());
+    ScenarioSpec scenario = shown.scenario().but().endsNanos(endNanos).build();
+    for (Set<Integer> lines : steps.groups()) {
+      ScenarioSpec control =
+          ScenarioEdits.withSteps(
+              scenario,
+              scenario.steps().stream().filter(step -> !lines.contains(step.line())).toList());
+      Trial.Result ran = run(ScenarioWriter.write(control), control);
+      if (steps.nothingElseFails() ? ran.failure().isPresent() : symptom.isCheckFailedBy(ran)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   boolean timedOut() {
@@ -141,7 +128,7 @@ final class CandidateTester {
     List<Optional<Reproduction>> tried =
         tried(
             candidates,
-            candidate -> tried(candidate).filter(this::keepsNeedForFault),
+            candidate -> tried(candidate).filter(shown -> keepsCause(shown, kept)),
             Optional::isPresent);
     int last = tried.size() - 1;
     if (last < 0 || tried.get(last).isEmpty()) {
@@ -153,7 +140,7 @@ final class CandidateTester {
 
   /** Minimizes a list while the scenario built from it still reproduces the symptom. */
   <T> void minimize(List<T> items, Function<List<T>, ScenarioSpec> maker) {
-    List<T> unused =
+    var _ =
         DeltaDebugging.minimal(
             items, candidates -> improve(candidates.stream().map(maker).toList()));
   }
@@ -184,7 +171,8 @@ final class CandidateTester {
   /** Returns the reparsed candidate if it reproduces the symptom. */
   private Optional<Reproduction> tried(ScenarioSpec candidate) {
     String text = ScenarioWriter.write(candidate);
-    Optional<ScenarioSpec> read = read(text);
+    Optional<ScenarioSpec> read =
+        read(text).map(parsed -> ScenarioEdits.withLinesOf(candidate, parsed));
     if (read.isEmpty()) {
       return Optional.empty();
     }
@@ -197,8 +185,8 @@ final class CandidateTester {
     if (ran == null) {
       ran = trial.run(scenario);
       runs.incrementAndGet();
-      // Most runs do not fail the check; they share one result to save memory.
-      known.put(text, symptom.isCheckFailedBy(ran) ? ran : NOTHING);
+      // Most runs do not fail; they share one result to save memory.
+      known.put(text, ran.failure().isPresent() ? ran : NOTHING);
     } else {
       repeats.incrementAndGet();
     }

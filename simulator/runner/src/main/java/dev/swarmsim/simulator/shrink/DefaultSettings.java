@@ -117,16 +117,7 @@ final class DefaultSettings implements Pass {
   private static void settings(CandidateTester tester) {
     Settings docker = Settings.docker();
     RaftConfig raft = docker.raft();
-    attempt(
-        tester,
-        from ->
-            with(
-                from,
-                new Settings(
-                    raft.withQuorumRule(from.settings().raft().quorumRule()),
-                    docker.snapshotEvery(),
-                    docker.heartbeatNanos(),
-                    docker.taskHistory())));
+    attempt(tester, from -> with(from, from.settings().withoutTuning()));
     List<UnaryOperator<RaftConfigBuilder>> resets =
         List.of(
             config -> config.tickNanos(raft.tickNanos()),

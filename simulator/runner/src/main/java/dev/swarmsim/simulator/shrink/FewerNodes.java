@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.shrink;
 
+import dev.swarmsim.simulator.cluster.reason.FailureReason;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
@@ -34,15 +35,24 @@ final class FewerNodes implements Pass {
       return;
     }
     while (!tester.timedOut()) {
-      if (tester.improve(smaller(tester.best())).isEmpty()) {
+      if (tester.improve(smaller(tester.best(), fewestManagers(tester))).isEmpty()) {
         return;
       }
     }
   }
 
-  private List<ScenarioSpec> smaller(ScenarioSpec from) {
+  /** The loss of the only manager does not show why a quorum is lost. */
+  private static int fewestManagers(CandidateTester tester) {
+    boolean several = tester.best().cluster().managers().count() > 1;
+    return several
+            && tester.reproduction().ran().reason().filter(FailureReason::isAboutQuorum).isPresent()
+        ? 2
+        : 1;
+  }
+
+  private List<ScenarioSpec> smaller(ScenarioSpec from, int fewestManagers) {
     var candidates = new ArrayList<ScenarioSpec>();
-    for (Set<String> gone : removals(from)) {
+    for (Set<String> gone : removals(from, fewestManagers)) {
       ScenarioSpec less = NodeRemoval.without(from, gone);
       candidates.add(less);
       LongStream.rangeClosed(1, seeds)
@@ -52,7 +62,7 @@ final class FewerNodes implements Pass {
     return candidates;
   }
 
-  private static List<Set<String>> removals(ScenarioSpec from) {
+  private static List<Set<String>> removals(ScenarioSpec from, int fewestManagers) {
     List<String> managers = named(from, NodePlan.Part.MANAGER);
     List<String> workers = named(from, NodePlan.Part.WORKER);
     List<String> spares = named(from, NodePlan.Part.SPARE);
@@ -67,12 +77,12 @@ final class FewerNodes implements Pass {
       }
     }
     // Try pairs first, so that an odd number of managers stays odd.
-    for (int i = managers.size() - 1; i > 0 && managers.size() > 2; i--) {
+    for (int i = managers.size() - 1; i > 0 && managers.size() > fewestManagers + 1; i--) {
       for (int j = i - 1; j >= 0; j--) {
         removals.add(new TreeSet<>(List.of(managers.get(i), managers.get(j))));
       }
     }
-    if (managers.size() > 1) {
+    if (managers.size() > fewestManagers) {
       managers.reversed().forEach(node -> removals.add(new TreeSet<>(List.of(node))));
     }
     return removals;

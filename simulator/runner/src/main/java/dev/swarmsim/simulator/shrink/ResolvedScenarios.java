@@ -4,9 +4,13 @@ import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +38,8 @@ public final class ResolvedScenarios {
     ScenarioSpec holding = drawn.but().verdict(new ExpectedVerdict.Holds()).build();
     var seen = new Seen();
     try {
-      runs.run(holding, options.withSeed(holding.seed()).watchedBy(seen));
+      RunResult result = runs.run(holding, options.withSeed(holding.seed()).watchedBy(seen));
+      holding = Provisos.forFile(holding, result.virtualNanos());
     } catch (IllegalStateException | IllegalArgumentException | NullPointerException expected) {
       // The failure may be a simulator bug; the steps before it are still recorded.
     }
@@ -82,6 +87,36 @@ public final class ResolvedScenarios {
         steps.add(step);
       }
     }
-    return ScenarioEdits.withSteps(scenario, steps);
+    return ScenarioEdits.withSteps(waits ? scenario : withTimedClaims(scenario, begun), steps);
+  }
+
+  /** Replaces the ids of waiting steps with the times at which they ran. */
+  private static ScenarioSpec withTimedClaims(
+      ScenarioSpec scenario, Map<String, FaultBegan> begun) {
+    var claims = new ArrayList<Claim>();
+    for (StatedClaim stated : scenario.statedClaims()) {
+      Claim claim =
+          stated.startingAt(
+              stated
+                  .fromStep()
+                  .map(begun::get)
+                  .map(FaultBegan::timeNanos)
+                  .orElse(stated.claim().fromNanos()));
+      long to = stated.toStep().map(begun::get).map(FaultBegan::timeNanos).orElse(claim.toNanos());
+      claims.add(
+          new Claim(
+              claim.form(),
+              claim.fromNanos(),
+              claim.deadlineNanos(),
+              to,
+              claim.that(),
+              claim.line()));
+    }
+    return scenario
+        .but()
+        .expect(scenario.expect().withClaims(claims))
+        .seen(scenario.seen())
+        .replay(scenario.replay())
+        .build();
   }
 }

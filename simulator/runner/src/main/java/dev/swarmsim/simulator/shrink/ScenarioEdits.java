@@ -3,7 +3,9 @@ package dev.swarmsim.simulator.shrink;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.LinkFault;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntUnaryOperator;
 
 /** Edits of steps and times that keep a scenario consistent. */
 final class ScenarioEdits {
@@ -54,7 +57,47 @@ final class ScenarioEdits {
     long standard = scenario.standardEndNanos();
     long second = 1_000_000_000L;
     long next = Math.max(last, (failureNanos + second) / second * second);
-    return scenario.but().endsNanos(standard >= failureNanos ? standard : next).build();
+    return scenario
+        .but()
+        .endsNanos(standard >= failureNanos ? standard : next)
+        .provisos(scenario.provisos().with(Provisos.End.BY_TIME))
+        .build();
+  }
+
+  /** Gives each step its position as its line. */
+  static ScenarioSpec numbered(ScenarioSpec scenario) {
+    return withLines(scenario, index -> index + 1);
+  }
+
+  /** Gives the steps of a scenario the lines that they had before it was written and read. */
+  static ScenarioSpec withLinesOf(ScenarioSpec written, ScenarioSpec read) {
+    return withLines(read, index -> written.steps().get(index).line());
+  }
+
+  private static ScenarioSpec withLines(ScenarioSpec scenario, IntUnaryOperator lines) {
+    var steps = new ArrayList<Step>();
+    for (Step step : scenario.steps()) {
+      int line = lines.applyAsInt(steps.size());
+      steps.add(
+          new Step(
+              step.id(),
+              step.atNanos(),
+              step.action(),
+              step.forNanos(),
+              line,
+              step.mayFail(),
+              step.when()));
+    }
+    // What may go untested has no effect on a failure.
+    List<StatedClaim> claims =
+        scenario.statedClaims().stream()
+            .map(one -> new StatedClaim(one.claim(), one.fromStep(), one.toStep(), false))
+            .toList();
+    return scenario
+        .but()
+        .steps(steps)
+        .provisos(new Provisos(claims, Set.of(), Set.of(), scenario.provisos().end()))
+        .build();
   }
 
   static Step at(Step step, long atNanos) {

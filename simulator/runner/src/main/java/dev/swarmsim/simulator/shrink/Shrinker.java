@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.shrink;
 
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -24,6 +25,7 @@ public final class Shrinker {
 
   private final Trial trial;
   private final Function<ScenarioSpec, List<ScenarioSpec>> concrete;
+  private final KeptSteps.Search causes;
   private final ScenarioParser reader;
   private final OrderedExecutor workers;
   private final Consumer<Progress> listener;
@@ -44,6 +46,7 @@ public final class Shrinker {
    * @param trial runs a scenario
    * @param concrete returns equivalent scenarios with fewer random choices; see {@link
    *     ResolvedScenarios#of}
+   * @param causes finds the steps that a failure needs
    * @param reader reads what {@link ScenarioWriter} wrote
    * @param workers runs candidates concurrently, within the time limit
    * @param listener receives each improvement
@@ -51,11 +54,13 @@ public final class Shrinker {
   public Shrinker(
       Trial trial,
       Function<ScenarioSpec, List<ScenarioSpec>> concrete,
+      KeptSteps.Search causes,
       ScenarioParser reader,
       OrderedExecutor workers,
       Consumer<Progress> listener) {
     this.trial = trial;
     this.concrete = concrete;
+    this.causes = causes;
     this.reader = reader;
     this.workers = workers;
     this.listener = listener;
@@ -93,9 +98,12 @@ public final class Shrinker {
     // A built-in check must hold with or without faults, so any way to break it is the same bug.
     if (RunResult.invariant(failure.check()).isEmpty()) {
       round.pass = MADE_CONCRETE;
-      tester.improve(List.of(concrete.apply(first.scenario()).getLast()));
-      round.pass(new CutTheEnd());
-      tester.keepNeedForFault();
+      if (tester
+          .improve(List.of(ScenarioEdits.numbered(concrete.apply(first.scenario()).getLast())))
+          .isPresent()) {
+        round.pass(new CutTheEnd());
+        tester.keepCause(causes);
+      }
       // Once "leader" is resolved to a name, a fault that has only moved the leader seems needed.
       round.pass(FewerSteps.faults());
     }
@@ -113,7 +121,9 @@ public final class Shrinker {
     return new ShrunkScenario(
         RegressionScenario.of(best),
         best.ran().failure().orElseThrow(),
-        first.size(),
+        ScenarioSize.of(
+            ScenarioGenerator.concrete(first.scenario(), first.scenario().seed()),
+            first.ran().endNanos()),
         best.size(),
         tester.runs(),
         tester.repeats(),

@@ -1,13 +1,14 @@
 package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.UntestedCheck;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.cluster.evaluator.Scorecard;
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
-import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -18,7 +19,6 @@ import dev.swarmsim.simulator.time.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -89,7 +89,7 @@ public final class ExerciseVerdict {
         .atEndOf(
             stage.nowNanos() + TYPING_NANOS,
             () -> {
-              CompletableFuture<?> unused =
+              var _ =
                   play.orElseThrow()
                       .repeat(line.machine(), line.text())
                       .result()
@@ -112,7 +112,7 @@ public final class ExerciseVerdict {
   }
 
   /** Decides the goals at the end of a complete run. */
-  void close(ScenarioSpec scenario, PassReview review) {
+  void close(ScenarioSpec scenario, ConditionSubjects subjects) {
     boolean tried = exercise.answer().isPresent() || !exercise.solution().isEmpty();
     List<Scorecard.Standing> standings = play.orElseThrow().goals().standings();
     boolean tooShort =
@@ -128,7 +128,7 @@ public final class ExerciseVerdict {
         String stays = Durations.format(exercise.staysNanos());
         ledger.fail(numbers.get(i), stage.nowNanos(), "the goals were not met for " + stays);
       } else {
-        decide(numbers.get(i), standings.get(i), review);
+        decide(numbers.get(i), standings.get(i), subjects);
       }
     }
     if (exercise.answer().isEmpty()) {
@@ -136,15 +136,16 @@ public final class ExerciseVerdict {
     }
   }
 
-  private void decide(int number, Scorecard.Standing goal, PassReview review) {
+  private void decide(int number, Scorecard.Standing goal, ConditionSubjects subjects) {
     ledger.decide(
         number,
         goal.met() ? Outcome.HELD : Outcome.BROKEN,
         goal.lostNanos().orElse(stage.nowNanos()),
         goal.values() + (isGiven(goal.criterion()) ? "; it was met at the start already" : ""));
-    if (goal.met()) {
-      review.review(Claim.always(0, Long.MAX_VALUE, goal.criterion().condition()), number);
-    }
+    subjects
+        .missingIn(goal.criterion().condition())
+        .ifPresent(why ->
+            ledger.untested(number, stage.nowNanos(), UntestedCheck.Gap.SUBJECT, why, false));
   }
 
   private boolean isGiven(Criterion goal) {

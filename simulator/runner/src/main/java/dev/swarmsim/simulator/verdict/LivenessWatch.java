@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.simulator.cluster.LivenessGoal;
+import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.cluster.steps.StepRunner;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -32,6 +33,7 @@ final class LivenessWatch {
   private final StepRunner steps;
   private final LivenessPlan plan;
   private final LivenessCore core;
+  private final boolean mayBeUntested;
   private final int number;
   private List<String> managers = List.of();
 
@@ -44,7 +46,8 @@ final class LivenessWatch {
       Ledger ledger,
       StepRunner steps,
       LivenessPlan plan,
-      LivenessCore core) {
+      LivenessCore core,
+      boolean mayBeUntested) {
     this.infrastructure = faults.infrastructure();
     this.faults = faults;
     this.convergence = convergence;
@@ -52,6 +55,7 @@ final class LivenessWatch {
     this.steps = steps;
     this.plan = plan;
     this.core = core;
+    this.mayBeUntested = mayBeUntested;
     this.number = ledger.enterNamed(NAME, NAME, plan.line());
   }
 
@@ -143,9 +147,9 @@ final class LivenessWatch {
     }
   }
 
-  /** No recovery is possible, so the run does not fail, but it has not tested one either. */
+  /** No recovery is possible, so the run has not tested one. */
   private void excuse(String why) {
-    ledger.decide(number, Outcome.HELD, infrastructure.nowNanos(), why);
-    ledger.note(Ledger.NOT_CHECKED, number, why);
+    ledger.untested(
+        number, infrastructure.nowNanos(), UntestedCheck.Gap.OCCASION, why, mayBeUntested);
   }
 }

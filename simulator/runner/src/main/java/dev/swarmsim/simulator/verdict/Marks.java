@@ -5,6 +5,7 @@ import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.FaultInjected;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
@@ -41,7 +42,7 @@ public final class Marks implements ClusterObserver {
     return latestCandidate;
   }
 
-  /** Starts counting manager starts and membership changes, once the initial cluster has formed. */
+  /** Starts counting the marks of Raft, once the initial cluster has formed. */
   void formed() {
     formed = true;
   }
@@ -56,10 +57,17 @@ public final class Marks implements ClusterObserver {
     cluster.countMarks(this::marked);
   }
 
+  /** Forming a cluster takes an election and new members, which no scenario has caused. */
   private void markedOnceFormed(String mark) {
     if (formed) {
       marked(mark);
     }
+  }
+
+  /** A fault can keep a cluster from ever forming. */
+  @Override
+  public void faultInjected(FaultInjected fault) {
+    formed();
   }
 
   void marked(String mark) {
@@ -89,12 +97,12 @@ public final class Marks implements ClusterObserver {
           persists(step.node(), persist.entries());
           // A local snapshot is triggered by a different input.
           if (persist.snapshot().isPresent() && step.input() instanceof Input.Received) {
-            marked("snapshot-installed");
+            markedOnceFormed("snapshot-installed");
           }
         }
         case Effect.TransferEnded(var request, var outcome)
             when outcome == Effect.TransferOutcome.LEFT_OFFICE ->
-            marked("leadership-transferred");
+            markedOnceFormed("leadership-transferred");
         case Effect.MembershipChanged changed -> markedOnceFormed("membership-changed");
         case Effect.Restore restored -> {}
         case Effect.TransferEnded ended -> {}
@@ -109,17 +117,17 @@ public final class Marks implements ClusterObserver {
   private void roleChanged(String node, Effect.Role role) {
     Effect.Role before = roles.put(node, role);
     switch (role) {
-      case LEADER -> marked("election");
+      case LEADER -> markedOnceFormed("election");
       case CANDIDATE -> {
         latestCandidate = Optional.of(node);
         markedOnceFormed("candidate");
         if (before == Effect.Role.CANDIDATE) {
-          marked("split-vote");
+          markedOnceFormed("split-vote");
         }
       }
       case FOLLOWER -> {
         if (before == Effect.Role.LEADER) {
-          marked("leader-steps-down");
+          markedOnceFormed("leader-steps-down");
         }
       }
       case PRE_CANDIDATE -> {}
@@ -130,7 +138,7 @@ public final class Marks implements ClusterObserver {
     if (!entries.isEmpty()) {
       Long last = lastIndex.put(node, entries.getLast().index());
       if (last != null && entries.getFirst().index() <= last) {
-        marked("log-truncated");
+        markedOnceFormed("log-truncated");
       }
     }
   }

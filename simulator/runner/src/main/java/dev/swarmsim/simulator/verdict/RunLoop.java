@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.verdict;
 
+import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.cluster.stage.ClusterFormationException;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.FailureText;
@@ -11,7 +12,6 @@ import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
-import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
@@ -27,9 +27,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Forms the cluster, runs the steps and decides the verdict. */
@@ -54,7 +55,7 @@ final class RunLoop {
 
   /**
    * @param scenario without random choices
-   * @param endsNanos when to stop; it may be before the scenario's end
+   * @param endsNanos when to stop at the earliest; it may be before the scenario's end
    */
   RunLoop(ScenarioSpec scenario, SimStage stage, long endsNanos) {
     this.stage = stage;
@@ -64,6 +65,7 @@ final class RunLoop {
     this.endsNanos = endsNanos;
     this.budget = new EventBudget(scenario.limits(), scenario.cluster().nodes().size());
     this.steps = runner(context);
+    steps.apply(scenario.provisos());
 
     ledger.onFailure(stage.cluster().setup().events()::checkFailed);
     scenario.expect().checks().forEach(check -> enter(check.name(), check.line()));
@@ -126,7 +128,7 @@ final class RunLoop {
    */
   void begin(Runnable formed) {
     bootstrap = stage.cluster().bootstrap();
-    CompletableFuture<?> unused =
+    var _ =
         bootstrap
             .formed()
             .whenComplete((done, failure) -> {
@@ -143,8 +145,7 @@ final class RunLoop {
     if (scenario.exercise().isPresent()) {
       // As on a page, on which the steps wait for the cluster. An answer needs that very run.
       steps.takeTurns();
-      CompletableFuture<?> unusedToo =
-          bootstrap.ready().thenRun(() -> steps.schedule(scenario.steps()));
+      var _ = bootstrap.ready().thenRun(() -> steps.schedule(scenario.steps()));
       return;
     }
     if (scenario.servedNanos().isPresent()) {
@@ -157,10 +158,6 @@ final class RunLoop {
   void add(Step step, CommandClient client) {
     added.add(runner(new StepContext(stage.cluster(), stage.explainer(), program -> client)));
     added.getLast().schedule(List.of(step));
-  }
-
-  boolean over() {
-    return broken || infrastructure.queue().nextNanos() > endsNanos;
   }
 
   /** Executes the next event. */
@@ -207,9 +204,9 @@ final class RunLoop {
   /**
    * Ends the run at the current time, and decides the open checks.
    *
-   * @param ifComplete called if the run has reached the scenario's end; it may add findings
+   * @param review called unless a failure has ended the run, with whether it has reached its end
    */
-  void close(Runnable ifComplete) {
+  void close(Consumer<Boolean> review) {
     long now = infrastructure.nowNanos();
     infrastructure.changed();
     boolean complete = !broken && !stoppedEarly();
@@ -228,18 +225,24 @@ final class RunLoop {
     if (complete) {
       steps.excuseUnfinished();
       added.forEach(StepRunner::excuseUnfinished);
-      ifComplete.run();
     }
+    if (!broken) {
+      review.accept(complete);
+    }
+    Set<String> expected = complete ? Set.of() : RunVerdict.expectedTitles(scenario);
     for (int number = 0; !broken && number < ledger.size(); number++) {
       if (complete) {
         ledger.decide(number, Outcome.BROKEN, now, "still unfinished when the run ended");
       } else if (ledger.open(number)) {
-        ledger.leaveOpen(number, "the run was stopped before that");
+        boolean allowed = !expected.contains(ledger.results().get(number).name());
+        ledger.untested(
+            number, now, UntestedCheck.Gap.OCCASION, "the run was stopped before that", allowed);
       }
     }
   }
 
   RunResult result(Marks marks) {
+    ledger.untested().forEach(stage.cluster().setup().events()::checkUntested);
     return result(marks, held(marks));
   }
 
@@ -256,7 +259,7 @@ final class RunLoop {
         marks.counts());
   }
 
-  /** Returns whether the options stop the run early. Undecided checks then do not fail it. */
+  /** Returns whether the options stop the run early. */
   private boolean stoppedEarly() {
     return endsNanos < scenario.endsNanos();
   }
@@ -272,13 +275,11 @@ final class RunLoop {
   }
 
   private boolean held(Marks marks) {
-    List<CheckResult> results = ledger.results();
-    if (stoppedEarly() && results.stream().noneMatch(one -> one.outcome() == Outcome.BROKEN)) {
-      return true;
+    if (stoppedEarly() && !ledger.hasFailure()) {
+      return ledger.passes();
     }
     return switch (scenario.verdict()) {
-      case ExpectedVerdict.Holds() ->
-          results.stream().allMatch(result -> result.outcome() == Outcome.HELD);
+      case ExpectedVerdict.Holds() -> ledger.passes();
       case ExpectedVerdict.Breaks(var check) -> ledger.onlyBroken(check);
       case ExpectedVerdict.Fails(var signature) -> fails(result(marks, false), signature);
     };

@@ -43,26 +43,31 @@ public record RunVerdict(
     }
   }
 
-  /**
-   * One check of the run.
-   *
-   * @param untested why the check has tested nothing; it may still not fail the run
-   */
-  public record Entry(CheckResult check, Kind kind, Optional<String> untested) {
+  /** One check of the run. */
+  public record Entry(CheckResult check, Kind kind) {
     public boolean passed() {
-      return check.outcome() == Outcome.HELD && untested.isEmpty();
+      return check.outcome() == Outcome.HELD;
+    }
+
+    /** Returns why the check has neither held nor failed. */
+    public Optional<String> untested() {
+      if (check.outcome() != Outcome.UNDECIDED) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          check.detail().isEmpty() ? "a failure ended the run before that" : check.detail());
     }
 
     public boolean failed() {
       return check.outcome() == Outcome.BROKEN;
     }
 
-    /** Returns "passed", "failed", "undecided" or "untested". */
+    /** Returns "passed", "failed" or "untested". */
     public String word() {
       return switch (check.outcome()) {
-        case HELD -> passed() ? "passed" : "untested";
+        case HELD -> "passed";
         case BROKEN -> "failed";
-        case UNDECIDED -> "undecided";
+        case UNDECIDED -> "untested";
       };
     }
   }
@@ -76,19 +81,15 @@ public record RunVerdict(
       boolean builtIn =
           RunResult.invariant(check.name()).isPresent()
               || RunLoop.OWN_CHECKS.contains(check.name());
-      entries.add(new Entry(check, builtIn ? Kind.BUILT_IN : kind, untested(check, result)));
+      entries.add(new Entry(check, builtIn ? Kind.BUILT_IN : kind));
     }
-    List<String> warnings =
-        result.findings().stream()
-            .filter(finding -> !finding.startsWith(Ledger.NOT_CHECKED))
-            .toList();
-    return new RunVerdict(result.held(), entries, warnings, switchedOff(scenario));
+    return new RunVerdict(result.held(), entries, result.findings(), switchedOff(scenario));
   }
 
   /** Returns the names of the checks that are the user's expectations. */
   static Set<String> expectedTitles(ScenarioSpec scenario) {
     Set<String> titles = seenTitles(scenario);
-    scenario.expect().claims().forEach(claim -> titles.add(claim.title()));
+    scenario.statedClaims().forEach(claim -> titles.add(claim.title()));
     if (scenario.exercise().isPresent()) {
       titles.add(ExerciseVerdict.NOT_BY_WAITING);
       scenario.exercise().get().goals().forEach(goal -> titles.add(ExerciseVerdict.title(goal)));
@@ -124,23 +125,28 @@ public record RunVerdict(
                 .count();
   }
 
-  private static Optional<String> untested(CheckResult check, RunResult result) {
-    return switch (check.outcome()) {
-      case BROKEN -> Optional.empty();
-      case UNDECIDED ->
-          Optional.of(
-              check.detail().isEmpty() ? "a failure ended the run before that" : check.detail());
-      case HELD -> Ledger.noted(Ledger.NOT_CHECKED, check.name(), result.findings());
-    };
-  }
-
   /** Returns "passed", "failed" or "undecided". */
   public String word() {
-    if (held) {
-      return "passed";
-    }
-    boolean open = entries.stream().anyMatch(entry -> entry.check().outcome() == Outcome.UNDECIDED);
-    return open && entries.stream().noneMatch(Entry::failed) ? "undecided" : "failed";
+    return word(held, entries.stream().map(Entry::check).toList());
+  }
+
+  /** Like {@link #word()}. */
+  public static String word(RunResult result) {
+    return word(result.held(), result.checks());
+  }
+
+  private static String word(boolean held, List<CheckResult> checks) {
+    return held ? "passed" : isOpen(checks) ? "undecided" : "failed";
+  }
+
+  /** Returns whether a run has neither passed nor failed. */
+  public static boolean isUndecided(RunResult result) {
+    return !result.held() && isOpen(result.checks());
+  }
+
+  private static boolean isOpen(List<CheckResult> checks) {
+    List<Outcome> outcomes = checks.stream().map(CheckResult::outcome).toList();
+    return outcomes.contains(Outcome.UNDECIDED) && !outcomes.contains(Outcome.BROKEN);
   }
 
   public long count(Kind kind, Predicate<Entry> which) {
@@ -162,6 +168,10 @@ public record RunVerdict(
     }
     if (count(Kind.STEP, Entry::failed) > 0) {
       parts.add(Prose.count(count(Kind.STEP, Entry::failed), "step") + " failed");
+    }
+    long skipped = count(Kind.STEP, entry -> entry.untested().isPresent());
+    if (skipped > 0 && !failed) {
+      parts.add(Prose.count(skipped, "step") + " did not run");
     }
     long broken = count(Kind.BUILT_IN, Entry::failed);
     String builtIn =
@@ -195,7 +205,8 @@ public record RunVerdict(
     for (Entry entry : entries) {
       String name = entry.check().name();
       if (entry.kind() == Kind.EXPECTATION) {
-        boolean weak = Ledger.noted(Ledger.WARNING, name, warnings).isPresent();
+        boolean weak =
+            warnings.stream().anyMatch(one -> one.startsWith(Ledger.WARNING + name + ": "));
         statements.add(
             name
                 + ": "
@@ -212,8 +223,6 @@ public record RunVerdict(
     if (switchedOff > 0) {
       statements.add(Prose.count(switchedOff, "built-in check") + " switched off");
     }
-    Ledger.noted(Ledger.WARNING, PassReview.EARLY_END, warnings)
-        .ifPresent(why -> statements.add(PassReview.EARLY_END));
     return statements.stream().distinct().toList();
   }
 }

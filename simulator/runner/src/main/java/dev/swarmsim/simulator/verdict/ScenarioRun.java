@@ -1,10 +1,12 @@
 package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
 import dev.swarmsim.simulator.cluster.steps.HistoryWatch;
+import dev.swarmsim.simulator.cluster.steps.StepVerdict;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -12,27 +14,37 @@ import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
+import dev.swarmsim.simulator.scenario.read.WorkloadTypos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * One run of a scenario on its orchestrator, to its verdict. The same scenario, seed and version
  * always produce the same events, and so the same trace hash.
  */
 public final class ScenarioRun {
+  /** Describes {@link #drewTooLate}. */
+  public static final String LATE_DRAWS =
+      "every expectation was decided before the first random fault or command";
+
   private final ScenarioSpec scenario;
   private final SimStage stage;
   private final RunLoop loop;
-  private final PassReview review;
+  private final ConditionSubjects subjects;
   private final Marks marks = new Marks();
   private final List<Condition> reached = new ArrayList<>();
   private final long lastExpectationNanos;
+  private final boolean drawn;
   private ExpectationWatch expectations;
+  private RunEnd end;
   private Optional<HistoryWatch> history = Optional.empty();
   private Optional<LivenessWatch> liveness = Optional.empty();
   private Optional<ExerciseVerdict> exercise = Optional.empty();
@@ -47,7 +59,13 @@ public final class ScenarioRun {
             scenario,
             stage,
             Math.min(scenario.endsNanos(), settings.untilNanos().orElse(Long.MAX_VALUE)));
-    this.review = new PassReview(given, stage, loop.ledger());
+    var conditions = new ArrayList<Condition>();
+    scenario.expect().sometimes().forEach(goal -> goal.that().ifPresent(conditions::add));
+    scenario
+        .exercise()
+        .ifPresent(task -> task.goals().forEach(goal -> conditions.add(goal.condition())));
+    this.subjects = ConditionSubjects.of(stage.cluster(), conditions);
+    this.drawn = given.swarm().isPresent();
     this.lastExpectationNanos =
         Math.max(
             scenario.expect().lastNanos(),
@@ -74,6 +92,10 @@ public final class ScenarioRun {
       stage.cluster().countMarks(marks::marked);
     }
     expectations = new ExpectationWatch(stage.cluster(), loop.ledger());
+    end =
+        new RunEnd(
+            scenario, stage, loop, expectations, settings.untilNanos().orElse(Long.MAX_VALUE));
+    expectations.endWith(end::nanos);
     exercise = scenario.exercise().map(task -> new ExerciseVerdict(stage, task, loop.ledger()));
     scenario.expect().sometimes().forEach(goal -> goal.that().ifPresent(this::markWhenTrue));
     if (isReplay()
@@ -92,7 +114,8 @@ public final class ScenarioRun {
                 .at(other.atNanos(), () -> infrastructure.streams().reroll(other.salt())));
   }
 
-  RunResult finish() {
+  /** Runs to the end. */
+  public RunResult finish() {
     while (step()) {
       // Events schedule their successors.
     }
@@ -142,7 +165,8 @@ public final class ScenarioRun {
                 loop.ledger(),
                 loop.steps(),
                 plan,
-                core));
+                core,
+                scenario.provisos().mayBeUntested(Provisos.LIVENESS)));
     liveness.get().schedule();
   }
 
@@ -167,7 +191,10 @@ public final class ScenarioRun {
   }
 
   private boolean over() {
-    return loop.over() || settled() || (exercise.isPresent() && exercise.get().isDecided());
+    return loop.broken()
+        || stage.cluster().infrastructure().queue().nextNanos() > end.nanos()
+        || settled()
+        || (exercise.isPresent() && exercise.get().isDecided());
   }
 
   /**
@@ -197,15 +224,69 @@ public final class ScenarioRun {
 
   /** Ends the run at the current time and returns its result. Later checks get no verdict. */
   public RunResult end() {
-    loop.close(() -> {
-      expectations.close();
-      expectations.forEachHeld(review::review);
-      exercise.ifPresentOrElse(goals -> goals.close(scenario, review), review::reviewEnd);
-      review.reviewImages();
-      closeReplay.run();
+    loop.close(complete -> {
+      expectations.close(loop.steps(), end.shortfall());
+      if (complete) {
+        exercise.ifPresent(goals -> goals.close(scenario, subjects));
+        warnOfUnusedBehaviours();
+        if (drewTooLate()) {
+          loop.ledger().warn(Provisos.RANDOM, LATE_DRAWS);
+        }
+        closeReplay.run();
+      }
     });
     history.ifPresent(watch -> watch.check(!loop.broken()));
-    reached.stream().filter(review::hadItsSubjects).forEach(that -> marks.marked(that.text()));
+    reached.stream()
+        .filter(that -> subjects.missingIn(that).isEmpty())
+        .forEach(that -> marks.marked(that.text()));
     return loop.result(marks);
+  }
+
+  /** Returns why the step with an id has not succeeded so far; empty if it has. */
+  public Optional<String> whyNotSucceeded(String id) {
+    return loop.steps().whyNotSucceeded(id);
+  }
+
+  /**
+   * Returns whether the run has expectations, and all were decided before its first random step.
+   * They have been tested, but say nothing about that step.
+   */
+  public boolean drewTooLate() {
+    if (!drawn || liveness.isPresent() || history.isPresent()) {
+      return false;
+    }
+    LongStream.Builder ends = LongStream.builder();
+    expectations.results().forEach(check -> ends.add(check.timeNanos().orElse(Long.MAX_VALUE)));
+    LongStream.Builder draws = LongStream.builder();
+    for (Step step : scenario.steps()) {
+      if (step.line() == 0) {
+        draws.add(step.atNanos());
+      } else if (StepVerdict.expectsOutput(step)) {
+        ends.add(step.when().isPresent() ? Long.MAX_VALUE : step.atNanos());
+      }
+    }
+    return ends.build().max().orElse(Long.MAX_VALUE) < draws.build().min().orElse(0);
+  }
+
+  /** A mistyped name never gets its behaviour, so a bad release would pass as a good one. */
+  private void warnOfUnusedBehaviours() {
+    if (drawn || scenario.expect().claims().isEmpty()) {
+      return;
+    }
+    for (String image : scenario.containers().images().keySet()) {
+      String[] nameAndTag = image.substring(image.lastIndexOf('/') + 1).split("[:@]", -1);
+      if (!Stream.of(nameAndTag)
+          .allMatch(word -> word.equals("latest") || WorkloadTypos.occursIn(scenario, word))) {
+        loop.ledger().warn("images", "no command or file names " + image);
+      }
+    }
+    for (String name : scenario.containers().services().keySet()) {
+      // A stack puts its own name before that of a service.
+      if (!Stream.of(name.split("[_/]", -1))
+              .allMatch(word -> WorkloadTypos.occursIn(scenario, word))
+          && !WorkloadTypos.occursIn(scenario, name)) {
+        loop.ledger().warn("services", "no command or file names " + name);
+      }
+    }
   }
 }

@@ -21,6 +21,7 @@ swarm:
   for: log:500ms..40s
   budget: none
   operations: 6..30
+  may-be-untested: true
   commands: [create, create, create, scale, scale, scale, update, rm, drain, promote, promote, demote, demote]
   vary:
     managers: {any: [3, 4, 5, 5]}
@@ -47,7 +48,7 @@ swarm:
         - {wire: direct, delay: {min: 1ms, exp: 50ms}, model: datagram, loss: log:0.01..0.2,
            duplicate: log:0.01..0.3, reorder: true}
 # With etcd's rules and 20% loss, a bare majority can need dozens of elections.
-liveness: {heal: 80s, core: random-majority, converge-within: 16m}
+liveness: {heal: 80s, core: random-majority, converge-within: 16m, may-be-untested: true}
 expect:
   sometimes:
     - election

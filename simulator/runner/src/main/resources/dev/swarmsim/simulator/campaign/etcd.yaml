@@ -16,13 +16,14 @@ random:
   for: log:1s..40s
   budget: none
   operations: 4..16
+  may-be-untested: true
   commands: [create, create, scale, scale, update, expose, rm]
   vary:
     control-planes: {any: [1, 3, 3, 3]}
     settings: {any: [{}, {snapshot-every: log:20..200}, {snapshot-every: log:20..200, pre-vote: false}]}
     network: {any: [{delay: {min: 0.2ms, exp: 0.3ms}}, {delay: {min: 1ms, exp: 20ms}}]}
 # A node that was reset keeps its pods for 5 minutes after it is marked as lost.
-liveness: {heal: 110s, core: all, converge-within: 12m}
+liveness: {heal: 110s, core: all, converge-within: 12m, may-be-untested: true}
 expect:
   sometimes: [membership-changed, leadership-transferred, snapshot-installed, {that: control-planes == 4}]
 limits: {events: 5000000}

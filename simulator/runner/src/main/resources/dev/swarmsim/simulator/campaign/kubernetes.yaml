@@ -152,6 +152,7 @@ random:
   for: log:1s..90s
   budget: none
   operations: 6..24
+  may-be-untested: true
   commands:
     [create, create, scale, scale, update, update, expose, rm, drain, "scale statefulset db --replicas {1..3}",
      "delete pod db-{0..1} --wait=false", "delete pvc data-db-{0..2} --wait=false", "delete pv --all --wait=false",
@@ -167,7 +168,7 @@ random:
         - {delay: {min: 0.2ms, exp: 5ms}}
         - {delay: {min: 1ms, exp: 20ms}}
 # A pull or a restart backs off for up to 5 minutes, after a lease and a watch have timed out.
-liveness: {heal: 110s, core: all, converge-within: 8m}
+liveness: {heal: 110s, core: all, converge-within: 8m, may-be-untested: true}
 expect:
   sometimes: [election, leader-steps-down, snapshot-installed, manager-returns, node-down, node-returns, task-failed,
               task-rescheduled, update-completed, {that: "not writable"}]

@@ -17,13 +17,14 @@ random:
   for: log:1s..40s
   budget: none
   operations: 4..16
+  may-be-untested: true
   commands: [create, create, scale, scale, update, rm, promote, demote]
   vary:
     managers: {any: [1, 2, 3, 3, 3, 5]}
     settings: {any: [{}, {}, {snapshot-every: log:20..200, entries-kept: 5}]}
     network: {any: [{wire: direct, delay: {min: 0.2ms, exp: 0.3ms}}, {wire: direct, delay: {min: 1ms, exp: 20ms}}]}
 # The faults and the drawn commands have ended after about four minutes.
-liveness: {heal: 14m, core: all, converge-within: 5m}
+liveness: {heal: 14m, core: all, converge-within: 5m, may-be-untested: true}
 expect:
   sometimes: [membership-changed, leadership-transferred, snapshot-installed, {that: managers == 4}, {that: leaders == 2}]
 limits: {events: 2000000}

@@ -128,9 +128,8 @@ class CampaignTest {
 
     assertEquals(3, tally.runs(RunRecord.Verdict.HELD));
     assertEquals(1, tally.repeated());
-    assertEquals(3, tally.reached().get("election"));
     assertEquals(3, tally.reached().get("leader exists"));
-    assertEquals("[rollback]", tally.missed(List.of("election", "rollback")).toString());
+    assertEquals("[election]", tally.missed(List.of("election", "leader exists")).toString());
   }
 
   @Test
@@ -233,7 +232,7 @@ class CampaignTest {
     Path file = directory.resolve("results.jsonl");
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
       for (RunRecord run : run(campaign(scenario, 2, Shard.WHOLE, StopRules.NONE), 1)) {
-        log.add(JudgedRun.of(run));
+        log.add(TestedRun.of(run));
       }
     }
     // Half a line, as a killed program leaves it.
@@ -246,7 +245,7 @@ class CampaignTest {
             file, header(scenario, "1.0"), false, (run, build) -> earlier.add(run.result()))) {
       earlier.forEach(rest::skip);
       for (RunRecord run : run(rest, 1)) {
-        log.add(JudgedRun.of(run));
+        log.add(TestedRun.of(run));
       }
     }
 
@@ -278,7 +277,7 @@ class CampaignTest {
 
       try (ResultLog log =
           ResultLog.resume(file, header(scenario, "1.0"), false, (earlier, build) -> {})) {
-        log.add(JudgedRun.of(runs.getFirst()));
+        log.add(TestedRun.of(runs.getFirst()));
       }
 
       assertEquals(lines(runs), lines(read(file)));
@@ -292,13 +291,13 @@ class CampaignTest {
     Path file = directory.resolve("results.jsonl");
     List<RunRecord> runs = run(campaign(scenario, 3, Shard.WHOLE, StopRules.NONE), 1);
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
-      log.add(JudgedRun.of(runs.get(0)));
+      log.add(TestedRun.of(runs.get(0)));
     }
 
     for (RunRecord run : runs.subList(1, 3)) {
       try (ResultLog log =
           ResultLog.resume(file, header(scenario, "1.1"), false, (earlier, build) -> {})) {
-        log.add(JudgedRun.of(run));
+        log.add(TestedRun.of(run));
       }
     }
 

@@ -27,7 +27,7 @@ class GroupsByReasonTest {
     var totals = new CampaignTotals();
 
     for (int seed = 1; seed <= 10; seed++) {
-      totals.addJudged(JudgedRun.ofJson(runner.run(scenario, seed).toStoredLine()).orElseThrow());
+      totals.addTested(TestedRun.ofJson(runner.run(scenario, seed).toStoredLine()).orElseThrow());
     }
 
     assertEquals(

@@ -160,6 +160,56 @@ class FailureExplainerTest {
     assertEquals("commits", explanation.reason().key());
   }
 
+  @Test
+  void neededCommandIsNamedBesideTheNeededFault() {
+    NeededSteps needed =
+        explain(
+                SWARM,
+                "at: [{time: 2m, that: running(web) == 4}]",
+                WEB,
+                "{at: 20s, on: m1, docker: node update --availability drain w1}",
+                "{at: 25s, on: m1, docker: node ls}",
+                "{at: 40s, shutdown: w2}")
+            .needed();
+
+    assertEquals(
+        List.of("docker node update --availability drain w1", "shut down w2"), actions(needed));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          swarm      | docker: service update -d --image nginx:2 web         | has replaced nginx with nginx:2
+          swarm      | docker: node update --availability drain m1           | m1 is drained
+          swarm      | unhealthy: web                                        | for a failed health check
+          kubernetes | kubectl: set image deployment/web nginx=sick:2      | for a failed liveness probe; its latest release has replaced nginx with sick:2
+          kubernetes | unhealthy: web                                        | for a failed liveness probe
+          """)
+  void reasonNamesWhatHasEndedAContainer(String orchestrator, String step, String cause) {
+    String create =
+        orchestrator.equals("swarm")
+            ? "{at: 5s, docker: service create -d --name web --health-cmd true --health-interval 1s"
+                + " nginx}"
+            : "{at: 5s, kubectl: create deployment web --image nginx}, {at: 6s, kubectl: \"patch"
+                + " deployment web -p 'spec: {template: {spec: {containers: [{name: nginx,"
+                + " livenessProbe: {tcpSocket: {port: 80}}}]}}}'\"}";
+    String text =
+        """
+        scenario: 1
+        name: test
+        cluster: {orchestrator: %s, managers: 1, workers: %d}
+        images: {'sick:2': {health: {unhealthy-after: 20s}}}
+        steps: [%s, {at: 1m, %s}]
+        expect: {always: [{from: 50s, that: running(web) >= 1}]}
+        """
+            .formatted(orchestrator, orchestrator.equals("swarm") ? 0 : 1, create, step);
+
+    String reason = explain(text).lines().get(1);
+    assertTrue(reason.contains(cause), reason);
+  }
+
   private static List<String> actions(NeededSteps needed) {
     return needed.steps().stream().map(step -> step.action().toString()).toList();
   }
@@ -168,6 +218,10 @@ class FailureExplainerTest {
     String text =
         "scenario: 1\nname: test\ncluster: %s\nexpect: {%s}\nsteps:\n  - %s\n"
             .formatted(cluster, expect, String.join("\n  - ", steps));
+    return explain(text);
+  }
+
+  private static FailureExplanation explain(String text) {
     ScenarioSpec scenario = assertDoesNotThrow(() -> Orchestrators.parser().read("test", text));
     RunResult result = ScenarioRun.run(scenario, RunSettings.DEFAULT);
     return FailureExplainer.explain(scenario, RunSettings.DEFAULT, result).getFirst();

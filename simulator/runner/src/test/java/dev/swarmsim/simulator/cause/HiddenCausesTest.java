@@ -204,6 +204,7 @@ class HiddenCausesTest {
       return new Shrinker(
               new WorldTrial(ScenarioRun::run, RunSettings.DEFAULT),
               from -> ResolvedScenarios.of(from, ScenarioRun::run, RunSettings.DEFAULT),
+              (from, stopped) -> FailureExplainer.keptSteps(from, RunSettings.DEFAULT, stopped),
               Orchestrators.parser(),
               new OrderedExecutor(thread, 1, ShrinkDeadline.after(() -> 0, 1, () -> false)),
               progress -> {})

@@ -17,7 +17,7 @@ class StepCacheTest {
     ClusterLayout large = cluster(5);
     String step = "{crash: " + large.names().getLast() + "}";
 
-    var unused = StepCache.read(large, step);
+    var _ = StepCache.read(large, step);
     assertThrows(ScenarioException.class, () -> StepCache.read(cluster(3), step));
   }
 }

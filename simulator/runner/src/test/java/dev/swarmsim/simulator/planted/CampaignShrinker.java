@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.planted;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
+import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
@@ -71,6 +72,7 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
     return new Shrinker(
             new WorldTrial(ScenarioRun::run, options),
             from -> ResolvedScenarios.of(from, ScenarioRun::run, options),
+            (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
             Orchestrators.parser(),
             new OrderedExecutor(pool, JOBS, limit),
             progress -> {})

@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
@@ -32,16 +33,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FalseAlarmTest {
   private static final Path DIRECTORY = Path.of("src/test/resources/false-alarms");
 
-  /** Runs a scenario, and returns the checks that have not held. */
+  /** Runs a scenario, and returns the checks that have not held; nothing if it has passed. */
   public static final class Trial implements BiFunction<String, Long, String> {
     @Override
     public String apply(String file, Long seed) {
       try {
-        return ScenarioRunner.run(
+        RunResult result =
+            ScenarioRunner.run(
                 Orchestrators.parser().read(DIRECTORY.resolve(file)),
-                RunOptions.DEFAULT.withSeed(seed))
-            .checks()
-            .stream()
+                RunOptions.DEFAULT.withSeed(seed));
+        if (result.held()) {
+          return "";
+        }
+        return result.checks().stream()
             .filter(check -> check.outcome() != CheckResult.Outcome.HELD)
             .map(check -> check.name() + ": " + check.detail())
             .collect(Collectors.joining("\n"));

@@ -7,6 +7,7 @@ import dev.swarmsim.raft.BrokenMembers;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.Transaction;
+import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Expectations;
@@ -95,6 +96,7 @@ class ShrinkPlantedBugsTest {
     return new Shrinker(
             counted,
             from -> ResolvedScenarios.of(from, ScenarioRun::run, options),
+            (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
             Orchestrators.parser(),
             workers,
             progress -> {})

@@ -77,7 +77,7 @@ final class SwarmTrial {
 
   /** Makes a machine's clock run fast by that many parts per million. */
   void drift(String node, long ppm) {
-    var unused = world.faults().clocks().drift(List.of(node), ppm);
+    var _ = world.faults().clocks().drift(List.of(node), ppm);
   }
 
   /** Lets virtual time pass. */

@@ -74,7 +74,7 @@ final class AlternatingBenchmark {
               args[1],
               args[2]));
       process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-      var unused = readLine();
+      var _ = readLine();
     }
 
     void pass(long seed) throws IOException {

@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.scenario.Distribution;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** The workload of a swarm of five managers while it is timed. */
 enum BenchmarkWork {
@@ -69,8 +68,7 @@ enum BenchmarkWork {
 
     private void slowLinks(BenchmarkWorld swarm, List<String> nodes) {
       var longer = new Distribution.Exponential(SECOND / 10, SECOND / 10);
-      Supplier<String> unused =
-          swarm.faults().links().delay("slow", nodes, List.of(), longer, true, true);
+      var _ = swarm.faults().links().delay("slow", nodes, List.of(), longer, true, true);
     }
   },
 

@@ -173,7 +173,7 @@ final class BenchmarkWorld {
     world
         .engine(manager)
         .ifPresent(engine -> {
-          CompletableFuture<ControlReply> unused =
+          var _ =
               engine
                   .control(create(name))
                   .thenCompose(reply -> engine.control(remove(reply.getConfig().getId())));

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.shrink;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
@@ -16,6 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SameReasonTest {
+  private static final KeptSteps.Search SEARCH =
+      (from, stopped) -> FailureExplainer.keptSteps(from, RunSettings.DEFAULT, stopped);
+
   @Test
   void lostQuorumDoesNotStandInForAnElection() {
     String expect = "always: [{that: writable, from: 10s, to: 30s}]";
@@ -33,7 +37,7 @@ class SameReasonTest {
   void clusterThatIsTooSmallWithoutTheFaultDoesNotCount() {
     String expect = "at: [{time: 30s, that: up(managers) >= 3}]";
     CandidateTester tester = tester(scenario(3, expect, "{at: 20s, crash: m2}"));
-    tester.keepNeedForFault();
+    tester.keepCause(SEARCH);
 
     assertEquals(
         OptionalInt.empty(), tester.improve(List.of(scenario(2, expect, "{at: 20s, crash: m2}"))));
@@ -44,7 +48,7 @@ class SameReasonTest {
     String expect = "always: [{that: writable, from: 10s, to: 30s}]";
     CandidateTester tester =
         tester(scenario(5, expect, "{at: 15s, kill: m5}, {at: 20s, crash: m1}"));
-    tester.keepNeedForFault();
+    tester.keepCause(SEARCH);
 
     assertEquals(
         OptionalInt.empty(), tester.improve(List.of(scenario(3, expect, "{at: 15s, kill: m1}"))));
@@ -82,7 +86,7 @@ class SameReasonTest {
   private static ScenarioSpec scenario(int managers, String expect, String step) {
     String text =
         "{scenario: 1, name: test, cluster: {managers: %d}, steps: [%s], expect: {%s}}"
-            .formatted(managers, step, expect);
+            .formatted(managers, step.replace("}, {", "},\n{"), expect);
     return assertDoesNotThrow(() -> Orchestrators.parser().read("test", text));
   }
 }

@@ -30,7 +30,13 @@ class ShrinkerTest {
   private final List<Shrinker.Progress> reports = new ArrayList<>();
 
   private Optional<ShrunkScenario> shrink(Trial trial, OrderedExecutor workers) {
-    return new Shrinker(trial, List::of, Orchestrators.parser(), workers, reports::add)
+    return new Shrinker(
+            trial,
+            List::of,
+            (from, stopped) -> KeptSteps.anyFault(from),
+            Orchestrators.parser(),
+            workers,
+            reports::add)
         .shrink(SCENARIO);
   }
 
@@ -66,8 +72,7 @@ class ShrinkerTest {
 
   @Test
   void everyIntermediateResultIsReportedAndFails() {
-    Optional<ShrunkScenario> unused =
-        shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers());
+    var _ = shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers());
 
     assertTrue(reports.size() > 5);
     for (Shrinker.Progress progress : reports) {

@@ -179,7 +179,7 @@ class FactsAgreeWithClientsTest {
         Step drawn = draw(orchestrator, faults, fault, seed).steps().getFirst();
         actions.add(drawn.action());
         boolean ends = FaultCatalogue.has(drawn.action(), Trait.NEEDS_DURATION);
-        var unused =
+        var _ =
             stage.act(
                 new Step(
                     Optional.of("f" + actions.size()),

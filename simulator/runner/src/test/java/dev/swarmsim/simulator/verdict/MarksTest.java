@@ -3,8 +3,7 @@ package dev.swarmsim.simulator.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
-import java.util.TreeSet;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class MarksTest {
@@ -22,10 +21,10 @@ final class MarksTest {
   }
 
   @Test
-  void quietSwarmReachesOnlyTheElectionMark() {
+  void formingASwarmReachesNoMark() {
     var run =
         FaultRun.with("settings: {snapshot-every: 10}\n", "{at: 60s, on: m1, docker: node ls}");
 
-    assertEquals(new TreeSet<>(List.of("election")), run.result().marks().keySet());
+    assertEquals(Set.of(), run.result().marks().keySet());
   }
 }

@@ -78,8 +78,7 @@ class RunLimitsTest {
         read("cluster: {managers: 1, workers: 2}\nnetwork: {delay: 50s}\nends: 90s");
     var log = new StringBuilder();
 
-    var unused =
-        ScenarioRunner.run(slow, RunOptions.DEFAULT.loggedTo(line -> log.append(line.text())));
+    var _ = ScenarioRunner.run(slow, RunOptions.DEFAULT.loggedTo(line -> log.append(line.text())));
 
     assertTrue(log.toString().contains("did not form: 1 of 3 nodes were ready"), log::toString);
   }

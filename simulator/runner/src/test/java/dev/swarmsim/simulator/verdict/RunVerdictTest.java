@@ -49,7 +49,7 @@ class RunVerdictTest {
           crash: followers  | settles: [{after: 30s, within: 10ms, that: leader exists}]         | failed    | leader is none
           crash: leader     | eventually: [{after: 30s, within: 1m, that: candidates >= 1}]      | passed    | after
           hang: web         | always: [{from: 20s, that: answers(30080) == 5}]                   | failed    | is 0
-          crash: w1         | never: [{that: answers(8008) > 0}]                                 | undecided | the port 8008
+          crash: w1         | never: [{that: answers(8008) > 0}]                                 | untested  | the port 8008
           crash: w1         | never: [{that: answers(80) > 0}]                                   | untested  | the port 80
           """)
   void expectationHasTheSameResultOnBothOrchestrators(
@@ -72,7 +72,7 @@ class RunVerdictTest {
           """
           swarm      | ends: 10s                                                   | passed    | it has no expectations; 21 built-in checks passed
           swarm      | expect: {always: [log-matching]}                            | passed    | it has no expectations; 1 built-in check passed, 20 switched off
-          swarm      | expect: {never: [{that: running(nginx) > 0}]}               | passed    | 0 of 1 expectation held, 1 not tested; 21 built-in checks passed
+          swarm      | expect: {never: [{that: running(nginx) > 0}]}               | undecided | 0 of 1 expectation held, 1 not tested; 21 built-in checks passed
           kubernetes | expect: {never: [{that: node(w1) == unknown}]}              | undecided | 0 of 1 expectation held, 1 not tested; 21 built-in checks passed
           kubernetes | expect: {never: [{that: running(wbe) > 0}, {that: 1 > 2}]}  | undecided | 1 of 2 expectations held, 1 not tested; 21 built-in checks passed
           """)
@@ -81,18 +81,6 @@ class RunVerdictTest {
     RunVerdict verdict = run(orchestrator, "", rest);
 
     assertEquals(List.of(word, summary), List.of(verdict.word(), verdict.summary()));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"wbe, undecided", "s3, untested", "s9, undecided"})
-  void nameThatAnotherSeedMayDrawIsNoTypo(String name, String word) throws ScenarioException {
-    String rest =
-        "random: {pick: 1, from: [pause], during: 10s..20s, operations: 0, commands: [create]}\n"
-            + "expect: {never: [{that: running(%s) > 1}]}".formatted(name);
-
-    assertEquals(
-        "never: running(%s) > 1: %s".formatted(name, word),
-        run("swarm", "", rest).statements().getFirst());
   }
 
   @ParameterizedTest
@@ -110,21 +98,24 @@ class RunVerdictTest {
 
   @ParameterizedTest
   @CsvSource({
-    "swarm, 35s, 1",
-    "swarm, 2m, 0",
-    "kubernetes, 35s, 1",
-    "kubernetes, 3m, 1",
-    "kubernetes, 8m, 0"
+    "swarm, ends: 35s, undecided",
+    "swarm, ends: 40s, undecided",
+    "swarm, ends: 2m, passed",
+    "swarm, '', passed",
+    "kubernetes, ends: 35s, undecided",
+    "kubernetes, ends: 3m, undecided",
+    "kubernetes, ends: 8m, passed",
+    "kubernetes, '', passed"
   })
-  void runSaysIfItEndedBeforeTheReaction(String orchestrator, String ends, int warnings)
+  void runThatEndsBeforeTheReactionIsUndecided(String orchestrator, String ends, String word)
       throws ScenarioException {
     RunVerdict verdict =
         run(
             orchestrator,
             "{at: 30s, isolate: w1}",
-            "expect: {never: [{that: running(web) > 9}]}\nends: " + ends);
+            "expect: {never: [{that: running(web) > 9}]}\n" + ends);
 
-    assertEquals(warnings, verdict.warnings().size(), verdict.warnings()::toString);
+    assertEquals(word, verdict.word(), verdict::toString);
   }
 
   @Test
@@ -185,7 +176,7 @@ class RunVerdictTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"swarm", "kubernetes"})
-  void runSaysIfItEndedBeforeAProbeNoticedAHang(String orchestrator) throws ScenarioException {
+  void runLastsUntilAProbeHasNoticedAHang(String orchestrator) throws ScenarioException {
     String probe =
         orchestrator.equals("swarm")
             ? "docker: service update -d --health-cmd true --health-interval 9s web"
@@ -195,8 +186,200 @@ class RunVerdictTest {
 
     RunVerdict verdict = run(orchestrator, "{at: 9s, " + probe + "}, {at: 1m, hang: web}", rest);
 
-    assertTrue(
-        verdict.warnings().toString().contains("not failed often enough"), verdict::toString);
+    assertEquals("failed", verdict.word(), verdict::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          swarm      | docker: service update -d --update-order start-first --image nginx:2 web
+          kubernetes | kubectl: set image deployment/web nginx=nginx:2
+          """)
+  void runLastsUntilABadReleaseHasFailed(String orchestrator, String release)
+      throws ScenarioException {
+    String steps = "{at: 30s, " + release + "}";
+    String rest =
+        "images: {'nginx:2': {exits: {after: 3m, code: 1}}}\n"
+            + "expect: {always: [{from: 25s, that: ready(web) >= 2}]}";
+
+    assertEquals("failed", run(orchestrator, steps, rest).word());
+    assertEquals("undecided", run(orchestrator, steps, rest + "\nends: 2m").word());
+    assertEquals("passed", run(orchestrator, steps, rest.replace("3m", "3h")).word());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          always: [{from: 1s, to: 4s, that: running(web) <= 1}]                       | undecided
+          always: [{from: 1s, to: 4s, that: answers(30080) <= 1}]                     | undecided
+          always: [{from: 1s, to: 4s, that: running(web on w1) == 0}]                 | undecided
+          at: [{time: 4s, that: running(web) == 0 or running(web) == 3}]              | undecided
+          eventually: [{after: 1s, within: 1m, that: pending(web) == 0}]              | undecided
+          always: [{from: 1s, to: 4s, that: running(web) == 0 and 1 > answers(30080)}] | passed
+          always: [{from: 1s, to: 20s, that: running(web) <= 2}]                      | passed
+          """)
+  void onlyTheAbsenceOfAWorkloadIsTestedBeforeItsCreation(String expectation, String word)
+      throws ScenarioException {
+    for (String orchestrator : List.of("swarm", "kubernetes")) {
+      assertEquals(word, run(orchestrator, "", "expect: {" + expectation + "}").word());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          swarm      | docker: service ls                                       | docker: service ls --filter name=wbe, lacks: web                           | undecided
+          swarm      | docker: service ls                                       | docker: service ls -q -f label=name=web, lacks: web                        | undecided
+          swarm      | docker: service ls                                       | docker: 'ps --format "table {{.Names}} {{.Status}}"', lacks: Exited        | undecided
+          swarm      | docker: service ls                                       | docker: ps, lacks: unhealthy                                               | undecided
+          swarm      | docker: service ls                                       | docker: ps --filter name=web, lacks: web                                   | passed
+          swarm      | docker: service ls                                       | docker: network prune -f, lacks: Error                                     | passed
+          swarm      | docker: service ls                                       | docker: service ps web -f desired-state=shutdown, lacks: web               | passed
+          swarm      | docker: service rm web                                   | docker: service ls --filter name=web, lacks: web                           | passed
+          swarm      | docker: service rm web                                   | docker: service ls, lacks: wbe                                             | undecided
+          kubernetes | kubectl: create namespace shop                           | kubectl: get pods -n shpo, lacks: web                                      | undecided
+          kubernetes | kubectl: create namespace shop                           | kubectl: get pods -n shop, lacks: web                                      | undecided
+          kubernetes | kubectl: get nodes                                       | kubectl: get pods -l name=web, lacks: web                                  | undecided
+          kubernetes | kubectl: get nodes                                       | kubectl: get pods --field-selector spec.nodeName=w9, lacks: web            | undecided
+          kubernetes | kubectl: drain w1 --ignore-daemonsets                    | kubectl: get pods -l app=web --field-selector spec.nodeName=w1, lacks: web | passed
+          kubernetes | kubectl: delete deployment web                           | kubectl: get pods -l app=web, lacks: web                                   | passed
+          kubernetes | kubectl: delete deployment web                           | kubectl: get pods, lacks: evicted                                          | undecided
+          kubernetes | kubectl: delete deployment web                           | kubectl: get pods -o wide, lacks: w1                                       | undecided
+          kubernetes | kubectl: create secret generic key -n kube-public        | kubectl: get secrets, lacks: key                                           | undecided
+          kubernetes | kubectl: create deploy db --image db -n kube-public      | kubectl: get pods, lacks: db                                               | undecided
+          kubernetes | kubectl: create deploy web-api --image db -n kube-public | kubectl: get pods -n kube-public -l app=web, lacks: web                    | undecided
+          kubernetes | kubectl: delete deployment web --cascade=orphan          | kubectl: get pods -l run=web, lacks: web                                   | undecided
+          """)
+  void listLacksOnlyANameThatItCouldHaveHad(
+      String orchestrator, String before, String listing, String word) throws ScenarioException {
+    String steps = "{at: 20s, %s}, {at: 90s, %s}".formatted(before, listing);
+
+    assertEquals(word, run(orchestrator, steps, "").word());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          swarm      ; shell: docker servce ls | sort, lacks: 0/2                  ; undecided
+          swarm      ; shell: docker service ps api 2>&1 | sort, lacks: Failed     ; undecided
+          swarm      ; shell: docker service ls | sort, lacks: 0/2                 ; passed
+          swarm      ; docker: service ps -q web, lacks: Failed                    ; undecided
+          swarm      ; docker: service ls, lacks: m1                               ; undecided
+          swarm      ; docker: service ps web, lacks: m1                           ; passed
+          swarm      ; docker: service ls, lacks: wbe                              ; undecided
+          swarm      ; docker: service ls, lacks: global                           ; passed
+          swarm      ; shell: docker service ls -q | sort, lacks: web              ; undecided
+          swarm      ; shell: docker service ls | grep wbe || true, lacks: web     ; undecided
+          swarm      ; docker: ps, on: w1, lacks: Exited                           ; undecided
+          swarm      ; docker: ps -a, on: w1, lacks: Exited                        ; passed
+          swarm      ; docker: service logs web, lacks: ERROR                      ; passed
+          swarm      ; docker: service ls -q, as: ID}, {at: 40s, docker: service ls, lacks: $ID ; undecided
+          swarm      ; docker: service create -d --name shop_db redis}, {at: 40s, docker: service ls, lacks: shpo_db ; undecided
+          kubernetes ; shell: kubectl get pods -n shpo 2>&1, lacks: web            ; undecided
+          swarm      ; shell: docker ps | tail -n +2, on: w1, lacks: Exited        ; undecided
+          swarm      ; docker: ps -a -f status=exited, lacks: Exited               ; passed
+          kubernetes ; kubectl: get pods -o wide, lacks: 'nginx:1'                 ; undecided
+          kubernetes ; kubectl: get pods -o yaml, lacks: 'nginx:1'                 ; passed
+          kubernetes ; kubectl: get pods, lacks: nginx                             ; undecided
+          kubernetes ; kubectl: run db --image redis --dry-run=server}, {at: 40s, kubectl: get pods, lacks: db ; passed
+          kubernetes ; kubectl: logs -l app=web, lacks: error                      ; passed
+          kubernetes ; kubectl: logs -l app=wbe, lacks: error                      ; undecided
+          kubernetes ; shell: kubectl get pods | grep Runing || true, lacks: web   ; undecided
+          kubernetes ; shell: kubectl get pods | grep Pending || true, lacks: web  ; passed
+          swarm      ; docker: ps -a -f status=running, on: w1, lacks: Exited      ; undecided
+          kubernetes ; shell: kubectl get pods | grep pending || true, lacks: web  ; undecided
+          kubernetes ; shell: kubectl get pods | grep -i pending || true, lacks: web ; passed
+          kubernetes ; shell: kubectl get pods | grep pending, exit: 1, lacks: Pending ; undecided
+          kubernetes ; shell: kubectl get pods | grep Pending, exit: 1, lacks: Pending ; passed
+          kubernetes ; shell: kubectl get pods | grep -i pending, exit: 1, lacks: Pending ; passed
+          kubernetes ; shell: kubectl get pdos | grep Pending, exit: 1, lacks: Pending ; undecided
+          kubernetes ; shell: kubectl get pods -n shpo | grep Pending, exit: 1, lacks: Pending ; undecided
+          kubernetes ; shell: kubectl get pods | grep Pending || true, lacks: Pending ; passed
+          kubernetes ; kubectl: get pods -n shpo, exit: 0, lacks: web              ; undecided
+          kubernetes ; kubectl: get deploy db, exit: 1, lacks: Forbidden           ; passed
+          kubernetes ; kubectl: get deployments, lacks: Pending                    ; undecided
+          kubernetes ; kubectl: 'get deployments,pods', lacks: Pending             ; passed
+          kubernetes ; kubectl: delete deploy web}, {at: 90s, kubectl: logs -l app=web, lacks: web ; undecided
+          kubernetes ; kubectl: get pods, shows: web, lacks: nginx                 ; undecided
+          kubernetes ; kubectl: get pods --show-labels, lacks: nginx               ; undecided
+          kubernetes ; kubectl: get configmaps, lacks: web                         ; undecided
+          kubernetes ; kubectl: get deploy -o wide, lacks: w1                      ; undecided
+          kubernetes ; kubectl: get deploy web -o yaml, lacks: w1                  ; passed
+          kubernetes ; kubectl: get pods -o name, lacks: Pending                   ; undecided
+          kubernetes ; kubectl: get pods, lacks: 'nginx:1'                         ; undecided
+          kubernetes ; kubectl: get pods --field-selector status.phase=Failed, lacks: Evicted ; passed
+          kubernetes ; kubectl: scale deploy web --replicas 0}, {at: 90s, kubectl: get pods, lacks: Running ; passed
+          kubernetes ; kubectl: label node w1 a=b}, {at: 31s, kubectl: label node w1 a-}, {at: 32s, kubectl: get nodes -l a=b, lacks: w1 ; passed
+          kubernetes ; kubectl: create cronjob report --image busybox --schedule @yearly}, {at: 40s, kubectl: get jobs, lacks: report ; passed
+          kubernetes ; kubectl: get pods, shows: Running, lacks: cp1               ; undecided
+          kubernetes ; kubectl: get pods -o wide, shows: Running, lacks: cp1       ; passed
+          kubernetes ; kubectl: get pods -l name=web -o name, lacks: pod/web       ; undecided
+          kubernetes ; kubectl: get pods --field-selector status.phase=failed, lacks: web ; undecided
+          kubernetes ; kubectl: get pods --field-selector status.phase=Failed -l app=web, lacks: web ; passed
+          """)
+  void outputLacksOnlyATextForWhichItHasAPlace(String orchestrator, String step, String word)
+      throws ScenarioException {
+    assertEquals(word, run(orchestrator, "{at: 30s, " + step + "}", "").word());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"get all, undecided", "describe pods, undecided", "get all -n kube-public, passed"})
+  void listOfTheWrongNamespaceLacksNoState(String listing, String word) throws ScenarioException {
+    String steps =
+        """
+        {at: 20s, kubectl: delete deployment web},
+        {at: 20s, kubectl: create deployment db --image redis -n kube-public},
+        {at: 90s, kubectl: %s, lacks: CrashLoopBackOff}\
+        """
+            .formatted(listing);
+
+    assertEquals(word, run("kubernetes", steps.replace('\n', ' '), "").word());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kube-public, passed", "kube-node-lease, undecided"})
+  void listLacksADeletedWorkloadOnlyInTheNamespaceThatHadIt(String namespace, String word)
+      throws ScenarioException {
+    String steps =
+        """
+        {at: 20s, kubectl: apply -f db.yaml}, {at: 40s, kubectl: delete -f db.yaml},
+        {at: 41s, kubectl: get namespace kube-node-lease},
+        {at: 90s, kubectl: get pods -n %s, lacks: db}\
+        """
+            .formatted(namespace);
+    String file =
+        """
+        files:
+          db.yaml: |
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: db, namespace: kube-public}
+            spec: {containers: [{name: db, image: redis}]}
+        """;
+
+    assertEquals(word, run("kubernetes", steps.replace('\n', ' '), file).word());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"25s, 1", "2m, 0"})
+  void randomFaultsAfterAllExpectationsAreAWarning(String time, int warnings)
+      throws ScenarioException {
+    String rest =
+        """
+        random: {pick: 1, from: [{crash: w1}], during: 60s..70s, for: 2s..3s}
+        expect: {at: [{time: %s, that: writable}]}
+        """
+            .formatted(time);
+
+    assertEquals(warnings, run("swarm", "", rest).warnings().size());
   }
 
   @ParameterizedTest

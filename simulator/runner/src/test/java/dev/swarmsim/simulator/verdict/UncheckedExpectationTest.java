@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -16,18 +16,23 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An expectation is evaluated, or the run reports that it was not. */
+/** An expectation is evaluated, or the run is undecided. */
 final class UncheckedExpectationTest {
   private static final String WEB =
       "{at: 5s, on: m1, docker: service create -d --name web --mode global -p 80:80 nginx}";
 
   private static List<String> unchecked(FaultRun run) {
-    assertTrue(run.result().held(), run.toString());
-    return run.result().findings().stream()
-        .filter(finding -> finding.startsWith(RunResult.NOT_CHECKED))
-        .toList();
+    List<String> untested =
+        run.result().checks().stream()
+            .filter(check -> check.outcome() == CheckResult.Outcome.UNDECIDED)
+            .map(check -> check.name() + ": " + check.detail())
+            .toList();
+    assertEquals(
+        untested.isEmpty() ? "passed" : "undecided", RunVerdict.word(run.result()), run.toString());
+    return untested;
   }
 
   @ParameterizedTest
@@ -66,10 +71,14 @@ final class UncheckedExpectationTest {
         "may-fail: true, on: m1, docker: run alpine sleep 999, shows: done",
         "may-fail: true, on: m1, resolve: web, from: ghost, shows: '10.'",
         "may-fail: true, explain: ghost, shows: down",
-        "when: leaders > 3, on: m1, docker: node ls, shows: m1"
+        "when: leaders > 3, on: m1, docker: node ls, shows: m1",
+        "when: leaders > 3, crash: m1",
+        "may-fail: true, on: m1, docker: service ps ghost, lacks: Failed",
+        "may-fail: true, on: m1, request: 81, lacks: w1"
       })
-  void skippedExpectationIsAFinding(String step) {
+  void skippedExpectationIsUndecidedUnlessAllowed(String step) {
     assertEquals(1, unchecked(FaultRun.of("{at: 15s, " + step + "}")).size());
+    assertTrue(FaultRun.of("{at: 15s, may-be-untested: true, " + step + "}").result().held());
   }
 
   @Test
@@ -85,7 +94,7 @@ final class UncheckedExpectationTest {
   }
 
   @Test
-  void stepAfterTheHealingIsAFinding() {
+  void stepAfterTheHealingIsUndecided() {
     var run =
         FaultRun.with(
             "liveness: {heal: 10s, converge-within: 1m}\n",
@@ -95,30 +104,89 @@ final class UncheckedExpectationTest {
   }
 
   @Test
-  void conditionAboutNoServiceIsAFinding() {
+  void conditionAboutNoServiceIsUndecided() {
     var run =
         FaultRun.with(
             "expect: {never: [{that: running(nginx) > 9}, {that: running(web) > 9}]}\n", WEB);
 
     assertEquals(
-        List.of("not checked: never: running(nginx) > 9: there never was a service \"nginx\""),
+        List.of(
+            "never: running(nginx) > 9: there never was a service \"nginx\"; the cluster has web"),
         unchecked(run));
   }
 
+  @ParameterizedTest
+  @CsvSource({"running(web) == 0, 0", "replicas(web) < 1, 0", "running(web) <= 3, 1"})
+  void refusedCreationTestsOnlyTheAbsenceOfItsService(String condition, int untested) {
+    var run =
+        FaultRun.with(
+            "expect: {always: [{that: " + condition + "}]}\n",
+            "{at: 5s, may-fail: true, on: m1, docker: service create -d --name web --network"
+                + " none-such nginx}");
+
+    assertEquals(untested, unchecked(run).size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop_web, 0", "shop_wbe, 1", "shop_image, 1"})
+  void refusedStackHasOnlyTheServicesOfItsFile(String name, int untested) {
+    var run =
+        FaultRun.with(
+            "files: {shop.yml: 'services: {web: {image: nginx}}'}\nexpect: {always: [{that: running(%s) == 0}]}\n"
+                .formatted(name),
+            "{at: 5s, may-fail: true, on: w1, docker: stack deploy -c shop.yml shop}");
+
+    assertEquals(untested, unchecked(run).size());
+  }
+
   @Test
-  void historyWithoutClientsIsAFinding() {
+  void historyWithoutClientsIsUndecided() {
     assertEquals(
         1, unchecked(FaultRun.with("expect: {history: {linearizable: all}}\n", WEB)).size());
   }
 
   @Test
-  void expectationAfterAStepThatWaitsIsAFinding() {
+  void idOfAWaitingStepMeansTheTimeAtWhichItRan() {
     var run =
         FaultRun.with(
-            "expect: {eventually: [{after: hit, within: 1m, that: writable}]}\n",
-            "{at: 30s, when: writable, id: hit, on: m1, docker: node ls}");
+            "expect: {eventually: [{after: back, within: 1m, that: node(w1) == ready}]}\n",
+            "{at: 30s, shutdown: w1}",
+            "{when: node(w1) == down, id: back, restart: w1}");
 
-    assertTrue(unchecked(run).getFirst().contains("the start of its wait"));
+    assertEquals(List.of(), unchecked(run));
+    CheckResult check = run.result().checks().getLast();
+    assertEquals("within 1m of back: node(w1) == ready", check.name());
+    assertTrue(check.timeNanos().orElseThrow() > TimeUnit.SECONDS.toNanos(40), check.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "always: [{from: never, that: writable}] | its condition never came true",
+        "always: [{from: 20s, to: never, that: writable}] | its condition never came true",
+        "always: [{from: typo, that: writable}] | exit code 1",
+        "always: [{from: again, that: writable}] | did not happen",
+        "always: [{from: 20s, to: 20s, that: writable}] | its span is empty",
+        "always: [{from: 40s, to: down, that: writable}] | before its condition was required",
+        "always: [{from: down, to: 31s, that: writable}] | before its condition was required",
+        "settles: [{after: down, within: 25s, that: writable}] | before its deadline"
+      })
+  void conditionWithoutItsStepOrItsSpanIsUndecided(String expect, String why) {
+    String[] steps = {
+      "{at: 10s, may-fail: true, id: typo, on: m1, docker: service rm wbe}",
+      "{at: 11s, may-fail: true, id: never, when: leaders > 3, crash: m1}",
+      "{at: 30s, crash: w1}",
+      "{id: down, when: {that: not up(w1), after: 5s}, shuffle: 0}",
+      "{at: 32s, id: again, crash: w1}"
+    };
+    String allowed = expect.replace("that:", "may-be-untested: true, that:");
+
+    List<String> untested =
+        unchecked(FaultRun.with("ends: 59s\nexpect: {" + expect + "}\n", steps));
+    assertEquals(1, untested.size(), untested.toString());
+    assertTrue(untested.getFirst().contains(why), untested.toString());
+    assertTrue(FaultRun.with("ends: 59s\nexpect: {" + allowed + "}\n", steps).result().held());
   }
 
   @Test

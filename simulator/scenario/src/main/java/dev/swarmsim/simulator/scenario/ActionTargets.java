@@ -15,7 +15,7 @@ public final class ActionTargets {
   /** Returns the targets of an action. */
   public static List<Target> of(Action action) {
     var targets = new ArrayList<Target>();
-    Action unused =
+    var _ =
         mapped(
             action,
             target -> {

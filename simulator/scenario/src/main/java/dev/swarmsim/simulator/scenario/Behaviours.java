@@ -53,7 +53,7 @@ public record Behaviours(
     for (String image : images.keySet()) {
       for (CpuPlatform platform : CpuPlatform.values()) {
         if (plain.remove(image + BUILT_FOR + platform) != null) {
-          platforms.computeIfAbsent(image, unused -> new ArrayList<>()).add(platform);
+          platforms.computeIfAbsent(image, _ -> new ArrayList<>()).add(platform);
         }
       }
     }

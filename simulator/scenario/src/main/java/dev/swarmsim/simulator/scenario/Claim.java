@@ -18,6 +18,9 @@ public record Claim(
   /** How long a condition must stay true by default: longer than a silent node goes unnoticed. */
   public static final long STAYS_NANOS = 60_000_000_000L;
 
+  /** How long a run without {@code ends} continues after its last time. */
+  public static final long MARGIN_NANOS = 10_000_000_000L;
+
   /** The keys under {@code expect}. */
   public enum Form {
     ALWAYS,
@@ -43,19 +46,33 @@ public record Claim(
 
   /** Returns the name of its check. */
   public String title() {
-    String wait =
-        "within %s of %s"
-            .formatted(
-                Durations.withDays(deadlineNanos - fromNanos), Durations.withDays(fromNanos));
+    return title(Durations.withDays(fromNanos));
+  }
+
+  String title(String start) {
+    String wait = "within %s of %s".formatted(Durations.withDays(deadlineNanos - fromNanos), start);
     String head =
         switch (form) {
           case ALWAYS -> "always";
           case NEVER -> "never";
-          case AT -> "at " + Durations.withDays(deadlineNanos);
+          case AT -> "at " + start;
           case EVENTUALLY -> wait;
           case SETTLES -> "settles " + wait;
         };
     return head + ": " + that.text();
+  }
+
+  /** Returns until when a run without {@code ends} must last for it. */
+  public long neededEndNanos() {
+    if (toNanos != Long.MAX_VALUE) {
+      return toNanos + MARGIN_NANOS;
+    }
+    return deadlineNanos + (form == Form.SETTLES ? STAYS_NANOS : MARGIN_NANOS);
+  }
+
+  /** Returns whether its condition is required beyond its deadline. */
+  public boolean hasSpan() {
+    return form != Form.AT && form != Form.EVENTUALLY;
   }
 
   /** Returns this claim at other times. An open end stays open. */

@@ -62,7 +62,7 @@ public final class FaultCatalogue {
     var options = new LinkedHashMap<FaultKey<?>, List<String>>();
     for (FaultKind<?> kind : KINDS) {
       for (FaultKey<?> key : kind.options()) {
-        options.computeIfAbsent(key, unused -> new ArrayList<>()).add(kind.name());
+        options.computeIfAbsent(key, _ -> new ArrayList<>()).add(kind.name());
       }
     }
     return options;

@@ -52,7 +52,7 @@ public record Scenario(
 
   public Scenario {
     workload = List.copyOf(workload);
-    steps = List.copyOf(steps);
+    steps = new StepsWithProvisos(steps, StepsWithProvisos.provisosOf(steps));
   }
 
   /** Returns a builder for a scenario on this cluster, with defaults and no steps. */
@@ -103,6 +103,7 @@ public record Scenario(
         .expect(expect)
         .verdict(verdict)
         .limits(limits)
+        .provisos(StepsWithProvisos.provisosOf(steps))
         .build();
   }
 
@@ -111,8 +112,8 @@ public record Scenario(
    *
    * <p>Internal: not a supported API.
    *
-   * @throws IllegalArgumentException if its orchestrator is not built in, or if it has {@code seen}
-   *     or {@code served}
+   * @throws IllegalArgumentException if its orchestrator is not built in, or if the record cannot
+   *     hold one of its keys
    */
   public static Scenario of(ScenarioSpec spec) {
     if (spec.exercise().isPresent()) {
@@ -137,7 +138,7 @@ public record Scenario(
         Behaviours.of(spec.containers()),
         spec.files(),
         spec.workload(),
-        spec.steps(),
+        new StepsWithProvisos(spec.steps(), spec.provisos()),
         spec.swarm(),
         spec.liveness(),
         spec.expect(),

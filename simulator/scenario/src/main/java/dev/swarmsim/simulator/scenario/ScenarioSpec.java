@@ -11,8 +11,6 @@ public final class ScenarioSpec {
   /** The seed of a file without {@code seed:}. */
   public static final long DEFAULT_SEED = 42;
 
-  private static final long END_MARGIN_NANOS = 10_000_000_000L;
-
   private final String name;
   private final String about;
   private final long seed;
@@ -36,6 +34,7 @@ public final class ScenarioSpec {
   private final ExpectedVerdict verdict;
   private final Limits limits;
   private final Optional<Exercise> exercise;
+  private final Provisos provisos;
 
   private ScenarioSpec(Builder from) {
     name = from.name;
@@ -61,6 +60,7 @@ public final class ScenarioSpec {
     verdict = from.verdict;
     limits = from.limits;
     exercise = from.exercise;
+    provisos = from.provisos;
   }
 
   /** Returns a builder for a scenario on this cluster, with defaults and no steps. */
@@ -106,7 +106,7 @@ public final class ScenarioSpec {
     return campaignSeeds;
   }
 
-  /** Returns how long it lasts, in virtual nanoseconds. */
+  /** Returns how long it lasts, in virtual nanoseconds. Without {@code ends:}, a run may go on. */
   public long endsNanos() {
     return endsNanos;
   }
@@ -256,6 +256,16 @@ public final class ScenarioSpec {
     return builder.endsNanos(builder.build().standardEndNanos()).build();
   }
 
+  /** Internal: not a supported API. */
+  public Provisos provisos() {
+    return provisos;
+  }
+
+  /** Returns the claims with their provisos. Internal: not a supported API. */
+  public List<StatedClaim> statedClaims() {
+    return provisos.applyTo(expect, steps);
+  }
+
   /** Returns what runs on the machines. */
   public OrchestratorProfile orchestrator() {
     return cluster.orchestrator();
@@ -269,17 +279,11 @@ public final class ScenarioSpec {
     if (other.equals(orchestrator())) {
       return this;
     }
-    Settings standard = Settings.docker();
     return on(cluster.runBy(other), name)
         .about(about)
         .seed(seed)
         .endsNanos(endsNanos)
-        .settings(
-            new Settings(
-                standard.raft().withQuorumRule(settings.raft().quorumRule()),
-                standard.snapshotEvery(),
-                standard.heartbeatNanos(),
-                standard.taskHistory()))
+        .settings(settings.withoutTuning())
         .network(network)
         .disk(disk)
         .clocks(clocks)
@@ -295,25 +299,12 @@ public final class ScenarioSpec {
 
   /** Returns the latest time that the scenario mentions, in virtual nanoseconds from the start. */
   public long lastMentionedNanos() {
-    long last = steps.stream().mapToLong(Step::endNanos).max().orElse(0);
-    last = Math.max(last, workload.stream().mapToLong(ClientsPlan::toNanos).max().orElse(0));
-    last = Math.max(last, swarm.map(SwarmPlan::toNanos).orElse(0L));
-    last = Math.max(last, liveness.map(LivenessPlan::endNanos).orElse(0L));
-    last = Math.max(last, seen.stream().mapToLong(SeenEffect::lastNanos).max().orElse(0));
-    last = Math.max(last, seenEvents().stream().mapToLong(SeenEvent::lastNanos).max().orElse(0));
-    last = Math.max(last, exercise.map(Exercise::lastNanos).orElse(0L));
-    return Math.max(last, expect.lastNanos());
+    return ScenarioTimes.lastMentionedNanos(this);
   }
 
-  /** Returns the end of a scenario without {@code ends:}, in virtual nanoseconds. */
+  /** Returns the earliest end of a scenario without {@code ends:}, in virtual nanoseconds. */
   public long standardEndNanos() {
-    long end = lastMentionedNanos() + END_MARGIN_NANOS;
-    for (Claim claim : expect.claims()) {
-      if (claim.form() == Claim.Form.SETTLES && claim.toNanos() == Long.MAX_VALUE) {
-        end = Math.max(end, claim.deadlineNanos() + Claim.STAYS_NANOS);
-      }
-    }
-    return end;
+    return ScenarioTimes.standardEndNanos(this);
   }
 
   private List<Object> fields() {
@@ -340,7 +331,8 @@ public final class ScenarioSpec {
         replay,
         verdict,
         limits,
-        exercise);
+        exercise,
+        provisos);
   }
 
   @Override
@@ -383,6 +375,7 @@ public final class ScenarioSpec {
     private ExpectedVerdict verdict = new ExpectedVerdict.Holds();
     private Limits limits = Limits.STANDARD;
     private Optional<Exercise> exercise = Optional.empty();
+    private Provisos provisos = Provisos.NONE;
 
     private Builder() {}
 
@@ -410,6 +403,7 @@ public final class ScenarioSpec {
       verdict = from.verdict;
       limits = from.limits;
       exercise = from.exercise;
+      provisos = from.provisos;
     }
 
     /** Builds the scenario. */
@@ -592,6 +586,12 @@ public final class ScenarioSpec {
      */
     public Builder limits(Limits value) {
       limits = value;
+      return this;
+    }
+
+    /** Internal: not a supported API. */
+    public Builder provisos(Provisos value) {
+      provisos = value;
       return this;
     }
   }

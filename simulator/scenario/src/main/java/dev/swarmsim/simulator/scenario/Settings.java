@@ -44,4 +44,14 @@ public record Settings(RaftConfig raft, int snapshotEvery, long heartbeatNanos, 
         .preVote(raft.preVote())
         .build();
   }
+
+  /** Returns Docker's defaults with this quorum rule. Internal: not a supported API. */
+  public Settings withoutTuning() {
+    Settings standard = docker();
+    return new Settings(
+        standard.raft.withQuorumRule(raft.quorumRule()),
+        standard.snapshotEvery,
+        standard.heartbeatNanos,
+        standard.taskHistory);
+  }
 }

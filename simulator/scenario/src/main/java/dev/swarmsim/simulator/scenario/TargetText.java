@@ -22,6 +22,6 @@ public final class TargetText {
     }
     var words = new ArrayList<String>();
     several.targets().forEach(part -> words.addAll(words(part)));
-    return words;
+    return List.copyOf(words);
   }
 }

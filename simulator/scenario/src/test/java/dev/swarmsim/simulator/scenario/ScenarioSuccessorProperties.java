@@ -17,7 +17,8 @@ final class ScenarioSuccessorProperties {
     ScenarioSpec spec = withPlatforms(seed, orchestrator);
     Scenario released = Scenario.of(spec);
 
-    assertEquals(spec, released.toSpec());
+    // The record cannot tell a time from the id of a step that waits from then on.
+    assertEquals(spec, released.toSpec().but().provisos(Provisos.NONE).build());
     assertEquals(released, Scenario.of(released.toSpec()));
     assertEquals(orchestrator, released.orchestrator());
     assertEquals(orchestrator.toProfile(), released.toSpec().cluster().orchestrator());

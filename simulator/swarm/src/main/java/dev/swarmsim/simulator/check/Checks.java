@@ -185,7 +185,7 @@ public final class Checks {
   /** Dispatches the start of a member. */
   public void started(MemberStart start) {
     groupByNode.put(start.node(), start.group());
-    Group group = groups.computeIfAbsent(start.group(), unused -> newGroup());
+    Group group = groups.computeIfAbsent(start.group(), _ -> newGroup());
     group
         .history
         .raftChecks()

@@ -12,6 +12,7 @@ import dev.swarmsim.scheduler.placement.Constraint;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -182,7 +183,7 @@ final class ServicesAreWhole extends StoreCheck implements StepCheck {
         wrong.put(nodeId, onLostNode(service, nodeId));
       }
     }
-    return wrong;
+    return Collections.unmodifiableMap(wrong);
   }
 
   private void checkOnNodes(StoreCommit commit, Service global, List<String> nodeIds) {

@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.yaml.input.YamlTree;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,6 +22,11 @@ final class ServiceNames implements SwarmObserver, ClusterObserver {
   private static final Pattern NAMED = Pattern.compile("--name[= ]['\"]?([\\w.-]+)");
 
   private final Set<String> existed = new TreeSet<>();
+
+  private final Set<String> attempted = new TreeSet<>();
+
+  /** The services in the files that commands have read. */
+  private final Set<String> defined = new TreeSet<>();
 
   /** The words of failed deployments, which include the names of their stacks. */
   private final Set<String> failedStacks = new TreeSet<>();
@@ -51,7 +57,7 @@ final class ServiceNames implements SwarmObserver, ClusterObserver {
   @Override
   public void logged(RunLogLine line) {
     if (line.kind() == RunLogLine.Kind.COMMAND && line.text().contains("service create")) {
-      NAMED.matcher(line.text()).results().forEach(name -> existed.add(name.group(1)));
+      NAMED.matcher(line.text()).results().forEach(name -> attempted.add(name.group(1)));
     }
   }
 
@@ -62,8 +68,24 @@ final class ServiceNames implements SwarmObserver, ClusterObserver {
     }
   }
 
+  @Override
+  public void fileRead(String path, String text) {
+    if (text.contains("services")) {
+      defined.addAll(YamlTree.keysIn(text, "services"));
+    }
+  }
+
   boolean existed(String name) {
-    return existed.contains(name)
-        || failedStacks.stream().anyMatch(stack -> name.startsWith(stack + "_"));
+    return name.startsWith(ConditionSubjects.ATTEMPT)
+        ? wasAttempted(name.substring(ConditionSubjects.ATTEMPT.length()))
+        : existed.contains(name);
+  }
+
+  private boolean wasAttempted(String name) {
+    return attempted.contains(name)
+        || failedStacks.stream()
+            .map(stack -> stack + "_")
+            .anyMatch(prefix ->
+                name.startsWith(prefix) && defined.contains(name.substring(prefix.length())));
   }
 }

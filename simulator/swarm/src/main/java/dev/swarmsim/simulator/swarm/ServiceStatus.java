@@ -101,7 +101,7 @@ final class ServiceStatus implements WorkloadStatus {
       changed.remove(name);
       lacking.remove(name);
     } else if (!event.object().hasJobStatus()) {
-      services.computeIfAbsent(name, ignored -> new Counts()).service = event.after().get();
+      services.computeIfAbsent(name, _ -> new Counts()).service = event.after().get();
       changed.add(name);
     }
   }
@@ -136,8 +136,8 @@ final class ServiceStatus implements WorkloadStatus {
       Counts counts = services.get(name);
       State next = counts.next();
       if (next != counts.state) {
-        entered.computeIfAbsent(next, ignored -> new ArrayList<>()).add(name);
-        var unused = next == State.WHOLE ? lacking.remove(name) : lacking.add(name);
+        entered.computeIfAbsent(next, _ -> new ArrayList<>()).add(name);
+        var _ = next == State.WHOLE ? lacking.remove(name) : lacking.add(name);
       }
       counts.state = next;
       counts.gained = 0;
@@ -157,7 +157,7 @@ final class ServiceStatus implements WorkloadStatus {
         lines += texts.size();
       }
     });
-    return result;
+    return List.copyOf(result);
   }
 
   /** Returns when {@link #summary} is due. */

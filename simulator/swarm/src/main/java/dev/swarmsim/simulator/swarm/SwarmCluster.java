@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.cluster.ClusterContainers;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.ListableObjects;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.MachineAccess;
 import dev.swarmsim.simulator.cluster.ReplicaCount;
@@ -71,6 +72,7 @@ public final class SwarmCluster implements SimCluster {
   private final WorldFacts facts;
   private final WorldRelay events;
   private final SwarmReasons reasons = new SwarmReasons();
+  private Optional<ListableObjects> history = Optional.empty();
 
   SwarmCluster(ClusterSetup setup) {
     this.setup = setup;
@@ -296,6 +298,20 @@ public final class SwarmCluster implements SimCluster {
       status.containersChanged(service, by, running.healthy(service));
     });
     return Optional.of(status);
+  }
+
+  @Override
+  public void trackObjects() {
+    if (history.isEmpty()) {
+      var objects = new SwarmListableObjects(this);
+      watchedBy(objects);
+      history = Optional.of(objects);
+    }
+  }
+
+  @Override
+  public Optional<ListableObjects> listableObjects() {
+    return history;
   }
 
   @Override

@@ -53,12 +53,11 @@ record SwarmMarks(Consumer<String> marks) implements SwarmObserver {
   }
 
   private void updateChanged(UpdateStatus.State now) {
-    if (now == UpdateStatus.State.PAUSED || now == UpdateStatus.State.ROLLBACK_PAUSED) {
-      marks.accept("update-paused");
-    } else if (now == UpdateStatus.State.COMPLETED) {
-      marks.accept("update-completed");
-    } else if (now == UpdateStatus.State.ROLLBACK_STARTED) {
-      marks.accept("rollback");
+    switch (now) {
+      case PAUSED, ROLLBACK_PAUSED -> marks.accept("update-paused");
+      case COMPLETED -> marks.accept("update-completed");
+      case ROLLBACK_STARTED -> marks.accept("rollback");
+      default -> {}
     }
   }
 

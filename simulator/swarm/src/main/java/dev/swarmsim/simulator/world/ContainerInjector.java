@@ -49,7 +49,7 @@ final class ContainerInjector {
               (lifecycle, place) -> lifecycle.kill(code));
       case ContainerFault.Unhealthy(var tasks) ->
           lasting(
-              tasks,
+              withHealthChecks(tasks, injection),
               injection,
               "becomes unhealthy",
               "recovers",
@@ -67,6 +67,25 @@ final class ContainerInjector {
                 (names, down) -> registryDown(names, down, injection.next())));
       }
     }
+  }
+
+  /** Leaves out the targets whose containers have no health check that could fail. */
+  private List<String> withHealthChecks(List<String> targets, Injection injection) {
+    var checked = new ArrayList<String>();
+    for (String target : targets) {
+      List<ContainerLifecycle> running =
+          machines.all().stream()
+              .flatMap(machine -> machine.containers().tasks().running(target).stream())
+              .toList();
+      if (!running.isEmpty()
+          && running.stream()
+              .allMatch(one -> one.container().orElseThrow().health() == Container.Health.NONE)) {
+        injection.miss(target, target + " has no health check");
+      } else {
+        checked.add(target);
+      }
+    }
+    return checked;
   }
 
   /** Makes the registry unreachable, or reachable again. */

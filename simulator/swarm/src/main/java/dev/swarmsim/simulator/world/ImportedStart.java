@@ -85,7 +85,7 @@ final class ImportedStart {
       if (file.node(name).map(file::isUp).orElse(true)) {
         world.infrastructure().start(name, NodeSoftware.Start.CLEAN);
       } else {
-        var unused = world.machine(name).containers().powerOff();
+        var _ = world.machine(name).containers().powerOff();
       }
     }
     world.changed();

@@ -52,7 +52,7 @@ final class Convergence {
         lines.addAll(unexplained(view.get(), service));
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private Optional<StoreView> view() {

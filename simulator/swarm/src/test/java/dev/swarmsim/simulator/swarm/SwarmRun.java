@@ -84,7 +84,7 @@ public record SwarmRun(List<CheckResult> checks, List<String> findings, String t
     }
     infrastructure.changed();
     steps.close();
-    conditions.close();
+    conditions.close(steps, Optional.empty());
     steps.excuseUnfinished();
     history.ifPresent(watch -> watch.check(true));
     return new SwarmRun(ledger.results(), infrastructure.findings(), stage.traceHash());

@@ -189,15 +189,13 @@ final class TimedSwarm {
 
   /** Lists the nodes on a node at every poll. True once a request has failed. */
   boolean hasGivenUp(String node) {
-    CompletableFuture<?> unused =
-        ask(node).whenComplete((reply, failure) -> failedOnce |= failure != null);
+    var _ = ask(node).whenComplete((reply, failure) -> failedOnce |= failure != null);
     return failedOnce;
   }
 
   /** Polls a node likewise. True once a response has named another leader. */
   boolean hasNamedAnotherLeader(String node, String old) {
-    CompletableFuture<?> unused =
-        ask(node).thenAccept(reply -> namedAnother |= namesAnother(reply, old));
+    var _ = ask(node).thenAccept(reply -> namedAnother |= namesAnother(reply, old));
     return namedAnother;
   }
 

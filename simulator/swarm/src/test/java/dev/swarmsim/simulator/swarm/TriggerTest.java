@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.run.CheckResult;
@@ -44,12 +45,12 @@ final class TriggerTest {
   }
 
   @Test
-  void conditionThatNeverComesTrueIsAFinding() {
+  void conditionThatNeverComesTrueIsNoPass() {
     var run = FaultRun.of("{at: 20s, when: leaders > 3, id: many, crash: leader}");
 
     assertEquals(
         List.of("many never happened: leaders > 3 never came true"), run.result().findings());
-    assertTrue(run.result().held(), run.toString());
+    assertFalse(run.result().held(), run.toString());
   }
 
   @Test

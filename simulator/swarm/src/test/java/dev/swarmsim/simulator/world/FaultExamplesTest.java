@@ -24,7 +24,7 @@ final class FaultExamplesTest {
       """
       settings: {snapshot-every: 5}
       steps:
-        - {at: 10s, on: m1, docker: service create -d --name web -p 8080:80 nginx}
+        - {at: 10s, on: m1, docker: service create -d --name web -p 8080:80 --health-cmd true --health-interval 1s nginx}
         - {at: 20s, backup: m1, name: monday}
         - {at: 30s, id: example, %s
         - {at: 31s, on: m1, docker: service create -d --mode global redis, may-fail: true}

@@ -64,6 +64,6 @@ class UnusedLinksTest {
 
   private void delay(String fault, long nanos) {
     var by = new Distribution.Fixed(nanos);
-    var unused = world.faults().links().delay(fault, List.of("w1"), List.of(), by, false, true);
+    var _ = world.faults().links().delay(fault, List.of("w1"), List.of(), by, false, true);
   }
 }

@@ -157,16 +157,17 @@ public final class JsonSearch {
     }
     lastString = "";
     text.append(next);
-    if (next == '"') {
-      stringStart = offset + text.length();
-    } else if (next == '{') {
-      open.push(new Open(offset + text.length() - 1, false));
-      if (open.size() > MAX_DEPTH) {
-        require(false);
-        open.removeLast();
+    switch (next) {
+      case '"' -> stringStart = offset + text.length();
+      case '{' -> {
+        open.push(new Open(offset + text.length() - 1, false));
+        if (open.size() > MAX_DEPTH) {
+          require(false);
+          open.removeLast();
+        }
       }
-    } else if (next == '}') {
-      endObject(open.pop());
+      case '}' -> endObject(open.pop());
+      default -> {}
     }
   }
 

@@ -54,7 +54,7 @@ public record JsonView(Map<?, ?> fields) {
     }
     var map = new TreeMap<String, String>();
     object.forEach((key, value) -> map.put(key.toString(), value instanceof String s ? s : ""));
-    return map;
+    return Collections.unmodifiableSortedMap(map);
   }
 
   /** Returns a modifiable copy of the fields, in their order. */

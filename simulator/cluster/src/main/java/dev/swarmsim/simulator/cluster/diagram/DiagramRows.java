@@ -146,7 +146,7 @@ public final class DiagramRows {
   }
 
   private Map<String, String> values(String kind) {
-    return current.computeIfAbsent(kind, unused -> new HashMap<>());
+    return current.computeIfAbsent(kind, _ -> new HashMap<>());
   }
 
   private static String json(long micros, String kind, Object key, String value) {

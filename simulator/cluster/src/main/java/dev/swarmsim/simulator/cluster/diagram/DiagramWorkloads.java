@@ -104,7 +104,7 @@ public final class DiagramWorkloads {
 
   private Counts change(String name) {
     changed.add(name);
-    return workloads.computeIfAbsent(name, unused -> new Counts());
+    return workloads.computeIfAbsent(name, _ -> new Counts());
   }
 
   /** Writes the counts that have changed. */

@@ -2,13 +2,14 @@ package dev.swarmsim.simulator.cluster.evaluator;
 
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Expression;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.Type;
+import dev.swarmsim.simulator.scenario.expression.Value;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.text.Prose;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -21,18 +22,25 @@ import java.util.function.Predicate;
  * other holds or fails without examining anything.
  */
 public final class ConditionSubjects implements ClusterObserver {
+  /**
+   * Precedes a name to ask {@link SimCluster#trackWorkloads} whether a command tried to create it.
+   */
+  public static final String ATTEMPT = "?";
+
   private final Set<Integer> watchedPorts = new HashSet<>();
   private final Set<Integer> answeringPorts = new HashSet<>();
   private Predicate<String> existed = name -> false;
   private SimCluster cluster;
 
-  /**
-   * What a condition names in vain.
-   *
-   * @param name the workload or port, which a scenario may have tried to create; empty for a value
-   *     that the orchestrator never has
-   */
-  public record Missing(Optional<String> name, String why) {}
+  /** Starts to watch the subjects of conditions in one cluster. */
+  public static ConditionSubjects of(SimCluster cluster, List<Condition> conditions) {
+    var subjects = new ConditionSubjects();
+    if (!conditions.isEmpty()) {
+      cluster.setup().events().add(subjects);
+      conditions.forEach(subjects::watch);
+    }
+    return subjects;
+  }
 
   /** Returns the name under which {@link SimCluster#trackWorkloads} notes a published port. */
   public static String portName(long port) {
@@ -58,25 +66,22 @@ public final class ConditionSubjects implements ClusterObserver {
     }
   }
 
-  public List<Missing> missingIn(Condition condition) {
-    var missing = new ArrayList<Missing>();
+  /** Describes the first workload, port or state of a condition that has never existed. */
+  public Optional<String> missingIn(Condition condition) {
     for (String name : condition.services()) {
-      if (!existed.test(name)) {
-        missing.add(
-            new Missing(
-                Optional.of(name),
-                "there never was a %s \"%s\""
-                    .formatted(cluster.orchestrator().words().workload(), name)));
+      if (!existed.test(name)
+          && !(existed.test(ATTEMPT + name) && asksForAbsence(condition, about(name)))) {
+        return Optional.of(
+            "there never was a %s \"%s\"".formatted(cluster.orchestrator().words().workload(), name)
+                + others());
       }
     }
     for (Fact fact : condition.facts()) {
       if (fact instanceof Fact.Answers answers && wasNeverPublished(answers.port())) {
-        missing.add(
-            new Missing(
-                Optional.of(Integer.toString(answers.port())),
-                "nothing ever published the port "
-                    + answers.port()
-                    + " (a step \"request\" can test that it is closed)"));
+        return Optional.of(
+            "nothing ever published the port "
+                + answers.port()
+                + " (a step \"request\" can test that it is closed)");
       }
     }
     List<String> states =
@@ -88,22 +93,79 @@ public final class ConditionSubjects implements ClusterObserver {
         if (side instanceof Expression.Constant state
             && state.type() == Type.STATE
             && !states.contains(state.constant().toString())) {
-          missing.add(
-              new Missing(
-                  Optional.empty(),
-                  "a node is never %s here; its states are %s"
-                      .formatted(state.constant(), Prose.list(states))));
+          return Optional.of(
+              "a node is never %s here; its states are %s"
+                  .formatted(state.constant(), Prose.list(states)));
         }
       }
     }
-    return missing;
+    return Optional.empty();
   }
 
-  /** Describes the first thing that is missing, with its condition. */
-  public Optional<String> describeMissing(Condition condition) {
-    return missingIn(condition).stream()
-        .findFirst()
-        .map(missing -> condition.text() + ": " + missing.why());
+  /**
+   * Names a workload or port of a condition that has not existed so far, unless the condition only
+   * asks whether it exists.
+   */
+  public Optional<String> stillToCome(Condition condition) {
+    for (String name : condition.services()) {
+      if (!existed.test(name) && !asksForAbsence(condition, about(name))) {
+        return Optional.of(
+            "the %s \"%s\"".formatted(cluster.orchestrator().words().workload(), name));
+      }
+    }
+    for (Fact fact : condition.facts()) {
+      if (fact instanceof Fact.Answers answers
+          && wasNeverPublished(answers.port())
+          && !asksForAbsence(condition, fact::equals)) {
+        return Optional.of("the port " + answers.port());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Predicate<Fact> about(String workload) {
+    return fact -> fact.serviceName().equals(Optional.of(workload));
+  }
+
+  /**
+   * Returns whether a condition only asks if a subject exists. That can be tested without the
+   * subject, unlike any other bound.
+   */
+  private static boolean asksForAbsence(Condition condition, Predicate<Fact> ofSubject) {
+    return condition.comparisons().stream()
+        .filter(one -> new Condition("", one).facts().stream().anyMatch(ofSubject))
+        .allMatch(ConditionSubjects::separatesNoneFromSome);
+  }
+
+  private static boolean separatesNoneFromSome(Expression.Comparison comparison) {
+    boolean mirrored = comparison.left() instanceof Expression.Constant;
+    Expression.Relation relation = comparison.relation();
+    boolean splitsAtOne =
+        mirrored
+            ? relation == Expression.Relation.MORE || relation == Expression.Relation.AT_MOST
+            : relation == Expression.Relation.LESS || relation == Expression.Relation.AT_LEAST;
+    return (mirrored ? comparison.right() : comparison.left()) instanceof Expression.Reading reading
+        && countsAll(reading.fact())
+        && (mirrored ? comparison.left() : comparison.right()) instanceof Expression.Constant bound
+        && bound.constant().equals(new Value.Count(splitsAtOne ? 1 : 0));
+  }
+
+  /** The pending tasks, or those on one node, are often none although their workload exists. */
+  private static boolean countsAll(Fact fact) {
+    return switch (fact) {
+      case Fact.Running running -> running.node().isEmpty();
+      case Fact.Answers answers -> answers.node().isEmpty();
+      default -> fact instanceof Fact.Ready || fact instanceof Fact.Replicas;
+    };
+  }
+
+  /** Names the workloads that a mistaken name may have meant. */
+  private String others() {
+    List<String> names =
+        cluster.replicaCounts().keySet().stream()
+            .filter(name -> !name.startsWith("kube-system/"))
+            .toList();
+    return names.isEmpty() ? "" : "; the cluster has " + Quantities.names(names);
   }
 
   private boolean wasNeverPublished(int port) {

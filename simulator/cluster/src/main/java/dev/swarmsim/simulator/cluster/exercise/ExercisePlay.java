@@ -12,7 +12,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 
 /** An exercise from its start on: its goals, its rules, and the lines that have been typed. */
 public final class ExercisePlay {
@@ -51,7 +50,7 @@ public final class ExercisePlay {
             () -> {
               if (!planned.isEmpty()) {
                 Exercise.Line line = planned.remove();
-                var unused = repeat(line.machine(), line.text());
+                var _ = repeat(line.machine(), line.text());
                 planNext();
               }
             });
@@ -87,7 +86,7 @@ public final class ExercisePlay {
     String shown = Passwords.hide(text.strip());
     log(RunLogLine.Kind.COMMAND, machine, ScenarioCatalogue.SHELL + " " + shown);
     TerminalLine line = start(machine, text, TerminalLine.Listener.NONE);
-    CompletableFuture<?> unused =
+    var _ =
         line.result()
             .thenAccept(result -> {
               result.output().lines().forEach(one -> log(RunLogLine.Kind.OUTPUT, machine, one));

@@ -34,4 +34,33 @@ public interface Diagnosis {
   default boolean awaitsProbes(String workload) {
     return false;
   }
+
+  /** Returns whether a rollout or a start of new units is under way, and is not stuck. */
+  default boolean isRollingOut(String workload) {
+    return false;
+  }
+
+  /**
+   * Returns whether a controller or a scheduler is about to take over from one that has stopped.
+   */
+  default boolean awaitsTakeover() {
+    return false;
+  }
+
+  /** Returns whether a unit that has not failed before is going to end within a time, or may. */
+  default boolean awaitsFailure(String workload, long withinNanos) {
+    return false;
+  }
+
+  /** Describes the release that gave a workload its present template, if it has had another. */
+  default Optional<String> latestRelease(String workload) {
+    return Optional.empty();
+  }
+
+  /** Words a release for {@link #latestRelease}, given the images before and after it. */
+  static String release(String before, String after) {
+    return before.equals(after)
+        ? "its latest release has changed its settings"
+        : "its latest release has replaced %s with %s".formatted(before, after);
+  }
 }

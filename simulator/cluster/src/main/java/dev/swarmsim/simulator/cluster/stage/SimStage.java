@@ -369,7 +369,7 @@ public final class SimStage implements Stage {
 
   @Override
   public void crash(List<String> nodes) {
-    var unused =
+    var _ =
         view()
             .faults()
             .power()
@@ -378,7 +378,7 @@ public final class SimStage implements Stage {
 
   @Override
   public void restart(List<String> nodes) {
-    var unused = view().faults().restart(nodes.stream().map(this::nodeName).toList());
+    var _ = view().faults().restart(nodes.stream().map(this::nodeName).toList());
   }
 
   // ---- State

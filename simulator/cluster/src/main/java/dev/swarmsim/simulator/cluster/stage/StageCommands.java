@@ -137,7 +137,7 @@ public final class StageCommands {
             .commandBegan(ScenarioCatalogue.SHELL, stage.nodeName(node), text);
     TerminalLine line = terminal().start(stage.nodeName(node), text, listener);
     line.limitTime(stage.cluster().infrastructure().queue());
-    CompletableFuture<?> unused = line.result().thenAccept(observers);
+    var _ = line.result().thenAccept(observers);
     return line;
   }
 

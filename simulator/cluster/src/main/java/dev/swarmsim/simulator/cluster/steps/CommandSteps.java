@@ -9,10 +9,10 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.wording.Phrase;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -33,9 +33,28 @@ final class CommandSteps {
   /** A started command. */
   private record Started(long atNanos, String node, String line) {}
 
+  /** The clients, such as docker, that have ended in the line of a shell. */
+  private static final class Clients {
+    private Optional<CommandClient.Result> last = Optional.empty();
+    private int count;
+
+    void ended(CommandClient.Result result) {
+      last = Optional.of(result);
+      count++;
+    }
+  }
+
   CommandSteps(StepContext context) {
     this.context = context;
     this.infrastructure = context.infrastructure();
+  }
+
+  /** Starts to note the cluster's objects, if a step will test that one is gone. */
+  void prepare() {
+    if (context.cluster().setup().scenario().steps().stream()
+        .anyMatch(step -> step.action() instanceof Action.Command one && !one.lacks().isEmpty())) {
+      context.cluster().trackObjects();
+    }
   }
 
   /** Called when another kind of step logs a command line and its output. */
@@ -57,15 +76,17 @@ final class CommandSteps {
     context.log(RunLogLine.Kind.COMMAND, node, client.name() + " " + shown);
     Consumer<CommandClient.Result> observers =
         context.events().commandBegan(client.name(), node, line);
-    CompletableFuture<?> unused =
+    var clients = new Clients();
+    var _ =
         client
-            .run(node, line)
+            .runWatching(node, line, clients::ended)
             .whenComplete((result, failure) -> {
               if (failure != null) {
                 infrastructure.fail(failure);
               } else {
                 observers.accept(result);
                 ended(step, verdict, client, command, result);
+                decide(step, verdict, node, result, clients);
                 context
                     .events()
                     .commandEnded(
@@ -116,11 +137,14 @@ final class CommandSteps {
     if (result.exitCode() != 0 && accepted) {
       context.events().errorAccepted(infrastructure.nowNanos(), node, step.expectsExit());
     }
-    decide(step, verdict, result);
   }
 
-  private static void decide(
-      Action.Command step, StepVerdict verdict, CommandClient.Result result) {
+  private void decide(
+      Action.Command step,
+      StepVerdict verdict,
+      String node,
+      CommandClient.Result result,
+      Clients clients) {
     String printed = result.output();
     Optional<String> exit = wrongExit(step, result);
     Optional<String> missing =
@@ -134,14 +158,41 @@ final class CommandSteps {
             .findFirst()
             .map(text -> "the output must not contain \"%s\": %s".formatted(text, brief(printed)));
     boolean excused = verdict.mayFail() && exit.isPresent() && !step.expectsExit();
-    if (!excused) {
+    Optional<String> inVain = whyLacksProvesNothing(step, node, result, clients);
+    if (exit.isEmpty() && missing.isEmpty() && forbidden.isEmpty() && inVain.isPresent()) {
+      verdict.inVain(inVain.get());
+    } else if (!excused) {
       verdict.checked(exit.or(() -> missing).or(() -> forbidden));
     } else if (forbidden.isPresent()) {
       verdict.checked(forbidden);
     } else {
-      // The expected text may be that of a success.
-      verdict.excused(exit.orElseThrow(), missing.isPresent());
+      // Only a text under "shows" proves that this is the output which the step means.
+      boolean lacksInVain = step.shows().isEmpty() && !step.lacks().isEmpty();
+      verdict.excused(exit.orElseThrow(), missing.isPresent() || lacksInVain);
     }
+  }
+
+  private Optional<String> whyLacksProvesNothing(
+      Action.Command step, String node, CommandClient.Result result, Clients clients) {
+    // An expected error is the output that the step means. grep also fails on any other output.
+    boolean meansAnError =
+        step.refused().isPresent()
+            || (step.exit().orElse(0) != 0 && !OutputForm.endsWithGrep(step));
+    if (step.lacks().isEmpty() || meansAnError) {
+      return Optional.empty();
+    }
+    // An echo or 2>&1 may hide that the only list is empty.
+    CommandClient.Result list =
+        clients
+            .last
+            .filter(only -> clients.count == 1 && ListScope.hasNoRows(step, only.stdout()))
+            .orElse(result);
+    List<String> nodes = context.cluster().view().names();
+    return clients
+        .last
+        .flatMap(last -> OutputForm.hiddenFailure(step, last))
+        .or(() -> OutputForm.whyItProvesNothing(step, list.stdout(), nodes, variables.keySet()))
+        .or(() -> ListScope.whyItProvesNothing(context.cluster(), step, node, list));
   }
 
   private static Optional<String> wrongExit(Action.Command step, CommandClient.Result result) {

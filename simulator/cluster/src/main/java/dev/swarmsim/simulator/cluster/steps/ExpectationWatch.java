@@ -1,26 +1,41 @@
 package dev.swarmsim.simulator.cluster.steps;
 
+import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.UntestedCheck.Gap;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
+import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.CheckResult.Outcome;
+import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.scenario.Claim;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.StatedClaim;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.ObjIntConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Starts and ends the claims of a scenario at their times, and enters their results in the ledger.
+ * A claim that has held is then untested if its run lacked its subject, its step or its span.
  */
-public final class ExpectationWatch {
+public final class ExpectationWatch implements ClusterObserver {
   private final SimCluster cluster;
   private final Ledger ledger;
-  private final long plannedEndNanos;
-  private final long endNanos;
+  private final ScenarioSpec scenario;
+  private final BiConsumer<Long, Runnable> timetable;
+  private final ConditionSubjects subjects;
   private final List<Watched> all = new ArrayList<>();
-  private int open;
+  private final long untilNanos;
+  private LongSupplier endNanos;
+  private long neededEndNanos;
 
   /** Watches the claims of the cluster's scenario. */
   public ExpectationWatch(SimCluster cluster, Ledger ledger) {
@@ -41,77 +56,280 @@ public final class ExpectationWatch {
       BiConsumer<Long, Runnable> timetable) {
     this.cluster = cluster;
     this.ledger = ledger;
-    this.plannedEndNanos = scenario.endsNanos();
-    this.endNanos =
-        Math.min(
-            scenario.endsNanos(), cluster.setup().settings().untilNanos().orElse(Long.MAX_VALUE));
-    for (Claim claim : scenario.expect().claims()) {
-      var watched = new Watched(claim);
-      all.add(watched);
-      open++;
-      timetable.accept(claim.fromNanos(), watched::start);
-      if (claim.form() == Claim.Form.SETTLES) {
-        timetable.accept(claim.deadlineNanos(), () -> watched.watch.orElseThrow().deadline());
+    this.scenario = scenario;
+    this.timetable = timetable;
+    this.untilNanos = cluster.setup().settings().untilNanos().orElse(Long.MAX_VALUE);
+    this.endNanos = scenario::endsNanos;
+    this.subjects =
+        ConditionSubjects.of(
+            cluster, scenario.expect().claims().stream().map(Claim::that).toList());
+    scenario.statedClaims().forEach(stated -> all.add(new Watched(stated)));
+    for (Watched one : all) {
+      if (one.stated.fromStep().isEmpty()) {
+        one.schedule(one.stated.claim().fromNanos());
       }
-      timetable.accept(
-          Math.max(claim.deadlineNanos(), Math.min(claim.toNanos(), endNanos)), watched::end);
     }
+    if (!scenario.provisos().claims().isEmpty()) {
+      cluster.setup().events().add(this);
+    }
+  }
+
+  /** Lets the open spans last until an end that may move later. */
+  public void endWith(LongSupplier nanos) {
+    endNanos = nanos;
+  }
+
+  /** Returns until when the claims that count from a waiting step need the run to last. */
+  public long neededEndNanos() {
+    return neededEndNanos;
   }
 
   /** Returns whether every claim has its result. */
   public boolean isDone() {
-    return open == 0;
+    return all.stream().noneMatch(one -> ledger.open(one.number));
   }
 
-  /** Ends a complete run. */
-  public void close() {
-    all.forEach(watched -> watched.warnIfTooEarly("the end"));
-  }
-
-  /** Passes each claim that has held to a consumer, with the number of its check. */
-  public void forEachHeld(ObjIntConsumer<Claim> consumer) {
-    List<CheckResult> results = ledger.results();
+  @Override
+  public void faultBegan(FaultBegan step) {
     for (Watched one : all) {
-      if (results.get(one.number).outcome() == CheckResult.Outcome.HELD) {
-        consumer.accept(one.claim, one.number);
-      }
+      one.stepRan(Optional.of(step.id()), step.timeNanos());
     }
+  }
+
+  /** Returns the results so far. One that has held without its subject is undecided. */
+  public List<CheckResult> results() {
+    List<CheckResult> checks = ledger.results();
+    var results = new ArrayList<CheckResult>();
+    for (Watched one : all) {
+      CheckResult check = checks.get(one.number);
+      Optional<String> missing =
+          check.outcome() == Outcome.HELD ? one.missingSubject() : Optional.empty();
+      results.add(
+          missing
+              .map(why ->
+                  new CheckResult(
+                      check.name(), Outcome.UNDECIDED, check.timeNanos(), why, check.line()))
+              .orElse(check));
+    }
+    return results;
+  }
+
+  /**
+   * Ends a run that no failure has stopped.
+   *
+   * @param unreacted why the run is too short for the spans that last until its end
+   */
+  public void close(StepRunner steps, Optional<String> unreacted) {
+    for (Watched one : all) {
+      one.warnIfTooEarly("the end");
+      one.review(steps, unreacted);
+    }
+  }
+
+  private long nowNanos() {
+    return cluster.infrastructure().nowNanos();
   }
 
   private final class Watched {
-    private final Claim claim;
+    private final StatedClaim stated;
     private final int number;
+
+    /** With the times of this run; empty until its start is known. */
+    private Optional<Claim> timed = Optional.empty();
+
     private Optional<ClaimWatch> watch = Optional.empty();
+
+    /** Why it had nothing to examine at the time of its result. */
+    private Optional<String> premature = Optional.empty();
+
+    private boolean reachedItsStep;
     private boolean warned;
 
-    Watched(Claim claim) {
-      this.claim = claim;
-      this.number = ledger.enter(claim.title(), claim.line(), claim.that());
+    Watched(StatedClaim stated) {
+      this.stated = stated;
+      this.number = ledger.enter(stated.title(), stated.claim().line(), stated.claim().that());
     }
 
-    void start() {
-      watch = Optional.of(new ClaimWatch(cluster, claim, this::record));
-    }
-
-    void record(CheckResult result) {
-      open--;
-      ledger.decide(number, result.outcome(), result.timeNanos().orElseThrow(), result.detail());
-    }
-
-    void end() {
-      boolean held = watch.orElseThrow().end().outcome() == CheckResult.Outcome.HELD;
-      warnIfTooEarly("the deadline");
-      if (held && Math.min(claim.toNanos(), plannedEndNanos) > endNanos) {
-        ledger.note(
-            Ledger.NOT_CHECKED, number, "it held so far, but the run was stopped before its end");
+    void schedule(long fromNanos) {
+      Claim claim = stated.startingAt(fromNanos);
+      timed = Optional.of(claim);
+      if (claim.toNanos() < claim.deadlineNanos()) {
+        endsTooEarly(claim.toNanos());
+        return;
       }
+      timetable.accept(fromNanos, this::start);
+      if (claim.form() == Claim.Form.SETTLES) {
+        timetable.accept(claim.deadlineNanos(), () -> watch.ifPresent(ClaimWatch::deadline));
+      }
+      long lastNanos = Math.min(scenario.endsNanos(), untilNanos);
+      timetable.accept(
+          Math.max(claim.deadlineNanos(), Math.min(claim.toNanos(), lastNanos)), this::endIfOver);
+    }
+
+    /** Only the first run of a step counts. */
+    void stepRan(Optional<String> id, long nanos) {
+      if (stated.fromStep().equals(id) && timed.isEmpty() && ledger.open(number)) {
+        schedule(nanos);
+        neededEndNanos = Math.max(neededEndNanos, timed.orElseThrow().neededEndNanos());
+      }
+      if (stated.toStep().equals(id) && !reachedItsStep) {
+        reachedItsStep = true;
+        if (timed.isEmpty() || nanos < timed.get().deadlineNanos()) {
+          endsTooEarly(nanos);
+        } else {
+          timetable.accept(nanos, () -> end(nanos));
+        }
+      }
+    }
+
+    private void start() {
+      if (ledger.open(number)) {
+        watch = Optional.of(new ClaimWatch(cluster, timed.orElseThrow(), this::record));
+      }
+    }
+
+    private void record(CheckResult result) {
+      ledger.decide(number, result.outcome(), result.timeNanos().orElseThrow(), result.detail());
+      premature =
+          subjects
+              .stillToCome(stated.claim().that())
+              .map(subject ->
+                  "%s did not exist yet at %s, when this was decided; %s"
+                      .formatted(
+                          subject,
+                          VirtualTimes.clock(nowNanos()),
+                          stated.claim().form() == Claim.Form.EVENTUALLY
+                              ? "use settles, or a later start"
+                              : "check it later"));
+    }
+
+    Optional<String> missingSubject() {
+      return subjects.missingIn(stated.claim().that()).or(() -> premature);
+    }
+
+    private void endIfOver() {
+      long toNanos =
+          Math.min(timed.orElseThrow().toNanos(), Math.min(endNanos.getAsLong(), untilNanos));
+      if (toNanos > Math.max(scenario.endsNanos(), nowNanos())) {
+        timetable.accept(toNanos, this::endIfOver);
+      } else {
+        end(toNanos);
+      }
+    }
+
+    private void end(long toNanos) {
+      if (watch.isPresent()) {
+        boolean open = ledger.open(number);
+        boolean held = watch.get().end().outcome() == Outcome.HELD;
+        warnIfTooEarly("the deadline");
+        Claim claim = timed.orElseThrow();
+        if (open && held && claim.hasSpan() && toNanos == claim.fromNanos()) {
+          untested(
+              Gap.OCCASION,
+              "its span is empty: it begins and ends at " + VirtualTimes.clock(claim.fromNanos()));
+        }
+      }
+    }
+
+    private void endsTooEarly(long nanos) {
+      untested(
+          Gap.OCCASION,
+          "its span ended at %s, before its condition was required"
+              .formatted(VirtualTimes.clock(nanos)));
     }
 
     void warnIfTooEarly(String when) {
       if (!warned && watch.filter(ClaimWatch::passedTooEarly).isPresent()) {
         warned = true;
-        ledger.note(Ledger.WARNING, number, ClaimWatch.tooEarly(when));
+        ledger.warn(number, ClaimWatch.tooEarly(when));
       }
+    }
+
+    void review(StepRunner steps, Optional<String> unreacted) {
+      boolean open = ledger.open(number);
+      if (!open && ledger.results().get(number).outcome() != Outcome.HELD) {
+        return;
+      }
+      Optional<String> missing = missingSubject();
+      if (missing.isPresent()) {
+        untested(Gap.SUBJECT, missing.get());
+        return;
+      }
+      for (Step step : scenario.steps()) {
+        Optional<String> whyNot =
+            dependsOn(step) ? steps.whyNotHappened(step.id().orElseThrow()) : Optional.empty();
+        if (whyNot.isPresent()) {
+          ledger.untested(
+              number,
+              nowNanos(),
+              Gap.OCCASION,
+              "it depends on the step \"%s\", which did not happen: %s"
+                  .formatted(step.id().get(), whyNot.get()),
+              stated.mayBeUntested() || scenario.provisos().mayBeUntested(step));
+          return;
+        }
+      }
+      if (!open && hadNoFault(steps)) {
+        return;
+      }
+      boolean lastedUntilTheEnd =
+          !open
+              && timed.orElseThrow().toNanos() > nowNanos()
+              && stated.claim().hasSpan()
+              && !reachedItsStep;
+      if (open) {
+        untested(
+            Gap.OCCASION,
+            "the run ended at %s, before its deadline".formatted(VirtualTimes.clock(nowNanos())));
+      } else if (lastedUntilTheEnd) {
+        unreacted.ifPresent(why -> untested(Gap.TIME, "it held so far, but " + why));
+      }
+    }
+
+    /**
+     * Leaves the claim untested if the file has faults before its end, and no fault has happened.
+     */
+    private boolean hadNoFault(StepRunner steps) {
+      Claim claim = timed.orElseThrow();
+      var missed = new ArrayList<Step>();
+      String why = "";
+      for (int i = 0; i < scenario.steps().size(); i++) {
+        Step step = scenario.steps().get(i);
+        boolean breaks =
+            step.action() instanceof Fault
+                && !FaultCatalogue.has(step.action(), FaultKind.Trait.RECOVERY);
+        Optional<String> whyNot = steps.whyNotApplied(step.id().orElse("step " + (i + 1)));
+        if (breaks && whyNot.isEmpty()) {
+          return false;
+        } else if (breaks && step.line() > 0 && step.atNanos() <= claim.toNanos()) {
+
+          missed.add(step);
+          why = "none of the faults happened; \"%s\": %s".formatted(step.action(), whyNot.get());
+        }
+      }
+      if (!missed.isEmpty()) {
+        boolean allowed =
+            stated.mayBeUntested() || missed.stream().allMatch(scenario.provisos()::mayBeUntested);
+        ledger.untested(number, nowNanos(), Gap.OCCASION, why, allowed);
+      }
+      return !missed.isEmpty();
+    }
+
+    /** A drawn step has no line, and has the time of a claim only by chance. */
+    private boolean dependsOn(Step step) {
+      if (step.id().isEmpty()) {
+        return false;
+      } else if (step.when().isPresent()) {
+        return step.id().equals(stated.fromStep())
+            || (step.id().equals(stated.toStep()) && !reachedItsStep);
+      }
+      return stated.fromStep().isEmpty()
+          && step.line() > 0
+          && step.atNanos() == stated.claim().fromNanos();
+    }
+
+    private void untested(Gap gap, String why) {
+      ledger.untested(number, nowNanos(), gap, why, stated.mayBeUntested());
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.cluster.steps;
 import dev.swarmsim.raft.history.Verdict;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.SimulatedClients;
+import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.history.HistoryChecker;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -58,7 +59,13 @@ public final class HistoryWatch {
     }
     List<ClientOperation> seen = clients.end();
     if (seen.isEmpty() && api.isEmpty()) {
-      ledger.note(Ledger.NOT_CHECKED, number, "no client ran an operation; it needs a workload");
+      ledger.untested(
+          number,
+          infrastructure.nowNanos(),
+          UntestedCheck.Gap.OCCASION,
+          "no client ran an operation; it needs a workload",
+          false);
+      return;
     }
     Verdict verdict =
         switch (expected.linearizable()) {

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.cluster.steps;
 
+import dev.swarmsim.simulator.cluster.UntestedCheck;
+import dev.swarmsim.simulator.cluster.UntestedCheck.Gap;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -14,17 +16,16 @@ import java.util.function.BiConsumer;
 
 /** Results of a run's checks, in order of registration. */
 public final class Ledger {
-  /** Start of a finding about an expectation that was not evaluated, or had nothing to examine. */
-  public static final String NOT_CHECKED = "not checked: ";
-
   /** Start of a finding about a pass that proves less than it seems to. */
   public static final String WARNING = "weak evidence: ";
 
   private final List<CheckResult> results = new ArrayList<>();
+  private final Map<Integer, UntestedCheck> untested = new TreeMap<>();
   private final Set<String> findings = new LinkedHashSet<>();
 
   private final Map<Integer, String> named = new TreeMap<>();
   private final Map<Integer, Condition> conditions = new TreeMap<>();
+  private boolean failed;
   private BiConsumer<CheckResult, Optional<Condition>> failures = (check, condition) -> {};
 
   /** Sets the consumer of each check that fails, and of its condition if it has one. */
@@ -87,35 +88,57 @@ public final class Ledger {
     }
   }
 
-  private void set(int number, Outcome outcome, long timeNanos, String detail) {
-    CheckResult old = results.get(number);
-    results.set(
-        number, new CheckResult(old.name(), outcome, Optional.of(timeNanos), detail, old.line()));
-    if (outcome == Outcome.BROKEN) {
-      failures.accept(results.get(number), Optional.ofNullable(conditions.get(number)));
+  /** Passes a check that has not failed, also if an earlier repetition of it was untested. */
+  void hold(int number, long timeNanos, String detail) {
+    if (results.get(number).outcome() == Outcome.UNDECIDED) {
+      set(number, Outcome.HELD, timeNanos, detail);
     }
   }
 
   /**
-   * Adds a finding about a check.
+   * Records that a check has tested nothing, even if it has seemed to hold. A failure stays.
    *
-   * @param kind {@link #NOT_CHECKED} or {@link #WARNING}
+   * @param allowed whether the run may pass in spite of that
    */
-  public void note(String kind, int number, String why) {
-    note(kind, results.get(number).name(), why);
+  public void untested(int number, long timeNanos, Gap gap, String why, boolean allowed) {
+    if (results.get(number).outcome() != Outcome.BROKEN) {
+      set(number, Outcome.UNDECIDED, timeNanos, why);
+      untested.put(number, new UntestedCheck(results.get(number), gap, allowed));
+    }
   }
 
-  public void note(String kind, String subject, String why) {
-    findings.add(kind + subject + ": " + why);
+  public boolean hasFailure() {
+    return failed;
   }
 
-  /** Returns the reason that a {@link #note} among the findings of a run gives. */
-  public static Optional<String> noted(String kind, String subject, List<String> findings) {
-    String start = kind + subject + ": ";
-    return findings.stream()
-        .filter(one -> one.startsWith(start))
-        .map(one -> one.substring(start.length()))
-        .findFirst();
+  public List<UntestedCheck> untested() {
+    return List.copyOf(untested.values());
+  }
+
+  /** Returns whether each check has held, or may be untested. This is the rule for a pass. */
+  public boolean passes() {
+    long held = results.stream().filter(check -> check.outcome() == Outcome.HELD).count();
+    return held + untested.values().stream().filter(UntestedCheck::allowed).count() == size();
+  }
+
+  private void set(int number, Outcome outcome, long timeNanos, String detail) {
+    CheckResult old = results.get(number);
+    untested.remove(number);
+    results.set(
+        number, new CheckResult(old.name(), outcome, Optional.of(timeNanos), detail, old.line()));
+    if (outcome == Outcome.BROKEN) {
+      failed = true;
+      failures.accept(results.get(number), Optional.ofNullable(conditions.get(number)));
+    }
+  }
+
+  /** Warns that the pass of a check proves less than it seems to. */
+  public void warn(int number, String why) {
+    warn(results.get(number).name(), why);
+  }
+
+  public void warn(String subject, String why) {
+    findings.add(WARNING + subject + ": " + why);
   }
 
   public List<String> findings() {

@@ -61,14 +61,14 @@ final class QuerySteps {
   /** Sends the requests and checks the responses. */
   private void request(Action.Request request, String node, StepVerdict verdict) {
     var responses = new ArrayList<String>();
-    boolean allServed = true;
+    int served = 0;
     for (int time = 0; time < request.times(); time++) {
       RequestOutcome response =
           context.cluster().containers().request(node, request.protocol(), request.port());
       responses.add(response.text());
-      allServed &= response.served();
+      served += response.served() ? 1 : 0;
     }
-    check(request, responses, allServed, request.shows(), request.lacks(), verdict);
+    check(request, responses, served, request.shows(), request.lacks(), verdict);
   }
 
   /** Looks up the name and checks the result. */
@@ -84,7 +84,7 @@ final class QuerySteps {
     check(
         lookup,
         known ? response : List.of("no such name"),
-        known,
+        response.size(),
         lookup.shows(),
         lookup.lacks(),
         verdict);
@@ -93,13 +93,14 @@ final class QuerySteps {
   private void check(
       Action action,
       List<String> responses,
-      boolean good,
+      int successes,
       List<String> shows,
       List<String> lacks,
       StepVerdict verdict) {
     context.log(RunLogLine.Kind.COMMAND, "", action.toString());
     responses.forEach(line -> context.log(RunLogLine.Kind.OUTPUT, "", line));
     String output = String.join("; ", responses);
+    boolean good = successes == responses.size();
     Optional<String> missing =
         shows.stream()
             .filter(text -> !FirstWording.contains(output, text))
@@ -115,7 +116,7 @@ final class QuerySteps {
             .or(() -> forbidden)
             .or(() -> Optional.of(output).filter(all -> !good && shows.isEmpty()));
     if (verdict.mayFail() && !good && mismatch.isPresent() && forbidden.isEmpty()) {
-      verdict.excused(mismatch.get(), missing.isPresent());
+      verdict.excused(mismatch.get(), missing.isPresent() || (successes == 0 && !lacks.isEmpty()));
     } else {
       verdict.checked(mismatch);
     }

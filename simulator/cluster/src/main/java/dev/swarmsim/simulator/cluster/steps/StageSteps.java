@@ -38,7 +38,8 @@ public final class StageSteps {
     runner.schedule(
         List.of(step),
         (failed, error) -> {
-          if (settled.get()) {
+          // The result below has only a failure.
+          if (settled.get() || error.outcome() == CheckResult.Outcome.UNDECIDED) {
             logFailure(failed, error);
           }
         });
@@ -92,16 +93,16 @@ public final class StageSteps {
     runner.schedule(shifted, this::logFailure);
   }
 
-  private void logFailure(Step step, String error) {
+  private void logFailure(Step step, CheckResult error) {
     context.log(
-        RunLogLine.Kind.CHECK, "", Passwords.hide(step.action().toString()) + FAILED + error);
+        RunLogLine.Kind.CHECK,
+        "",
+        Passwords.hide(step.action().toString()) + FAILED + StepVerdict.describe(error));
   }
 
   /** Returns whether a line of the log reports a step that has failed after its start. */
   public static boolean isLateFailure(RunLogLine line) {
-    return line.kind() == RunLogLine.Kind.CHECK
-        && line.text().contains(FAILED)
-        && !line.text().contains(FAILED + Ledger.NOT_CHECKED);
+    return line.kind() == RunLogLine.Kind.CHECK && line.text().contains(FAILED);
   }
 
   private static Optional<String> error(Ledger ledger, int number) {

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.machine.MachineSoftware;
 import dev.swarmsim.simulator.machine.fault.FaultRunner;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
@@ -14,6 +15,7 @@ import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.NodeFault;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.Trigger;
@@ -22,7 +24,9 @@ import dev.swarmsim.simulator.scenario.targets.TargetResolver;
 import dev.swarmsim.simulator.scenario.targets.UnresolvedTargetException;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -37,6 +41,9 @@ public final class StepRunner {
   private final Ledger ledger;
   private final List<Runnable> waiting = new ArrayList<>();
   private final List<StepVerdict> verdicts = new ArrayList<>();
+  private final Map<String, StepVerdict> byId = new HashMap<>();
+  private Provisos provisos = Provisos.NONE;
+  private long lastNanos;
   private Consumer<Injection> injections = injection -> {};
   private Optional<Consumer<Action.Skip>> skips = Optional.empty();
   private boolean frozen;
@@ -67,6 +74,35 @@ public final class StepRunner {
     takesTurns = true;
   }
 
+  /** Sets which of the steps to come may go untested. */
+  public void apply(Provisos given) {
+    provisos = given;
+  }
+
+  /** Returns when the last step ends, as far as that is known. */
+  public long lastNanos() {
+    return lastNanos;
+  }
+
+  /** Returns why the step with an id has not done what it says; empty if it has. */
+  public Optional<String> whyNotSucceeded(String id) {
+    return byId.containsKey(id) ? byId.get(id).whyNotSucceeded() : Optional.of("it never ran");
+  }
+
+  /** Like {@link #whyNotSucceeded}, but a fault that was harmless has been applied. */
+  Optional<String> whyNotApplied(String id) {
+    return byId.containsKey(id) && byId.get(id).hasApplied()
+        ? Optional.empty()
+        : whyNotSucceeded(id);
+  }
+
+  /** Like {@link #whyNotSucceeded}, but a command that is still at work has happened. */
+  Optional<String> whyNotHappened(String id) {
+    return byId.containsKey(id) && byId.get(id).isRunning()
+        ? Optional.empty()
+        : whyNotSucceeded(id);
+  }
+
   public void schedule(List<Step> steps) {
     schedule(steps, (step, problem) -> {});
   }
@@ -74,9 +110,10 @@ public final class StepRunner {
   /**
    * Schedules steps.
    *
-   * @param problems receives each failure, and each expectation that is not checked, when it occurs
+   * @param problems receives the check of a step each time that it fails or is left untested
    */
-  public void schedule(List<Step> steps, BiConsumer<Step, String> problems) {
+  public void schedule(List<Step> steps, BiConsumer<Step, CheckResult> problems) {
+    commands.prepare();
     var deferred = new ArrayList<Runnable>();
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
@@ -87,12 +124,15 @@ public final class StepRunner {
               infrastructure,
               ledger,
               step.doing(words().spelled(step.action())),
+              provisos.mayBeUntested(step),
               problem -> problems.accept(step, problem));
       verdicts.add(verdict);
+      byId.put(fault, verdict);
+      lastNanos = Math.max(lastNanos, step.endNanos());
       Runnable begin = () -> run(step, fault, verdict, random);
       Runnable first =
           step.when()
-              .map(trigger -> watch(trigger, fault, verdict, begin))
+              .map(trigger -> watch(step, fault, verdict, begin))
               .<Runnable>map(watch -> watch::start)
               .orElse(begin);
       if (takesTurns) {
@@ -109,7 +149,11 @@ public final class StepRunner {
     String id = step.id().orElseThrow();
     var verdict =
         new StepVerdict(
-            infrastructure, ledger, step.doing(words().spelled(step.action())), problem -> {});
+            infrastructure,
+            ledger,
+            step.doing(words().spelled(step.action())),
+            false,
+            problem -> {});
     run(step, id, verdict, infrastructure.streams().stream("targets", id));
   }
 
@@ -136,13 +180,22 @@ public final class StepRunner {
     return context.cluster().orchestrator().words();
   }
 
-  private TriggerWatch watch(Trigger trigger, String fault, StepVerdict verdict, Runnable begin) {
-    var watch = new TriggerWatch(context.cluster(), trigger, begin);
+  private TriggerWatch watch(Step step, String fault, StepVerdict verdict, Runnable begin) {
+    Trigger trigger = step.when().orElseThrow();
+    var watch =
+        new TriggerWatch(
+            context.cluster(),
+            trigger,
+            delayNanos -> {
+              lastNanos =
+                  Math.max(lastNanos, step.at(infrastructure.nowNanos() + delayNanos).endNanos());
+              infrastructure.queue().after(delayNanos, begin);
+            });
     waiting.add(() -> {
       if (!watch.hasFired()) {
         infrastructure.addFinding(
             "%s never happened: %s never came true".formatted(fault, trigger.that().text()));
-        verdict.untriggered();
+        verdict.skipped("its condition never came true");
       }
     });
     return watch;
@@ -167,7 +220,7 @@ public final class StepRunner {
 
   private void run(Step step, String fault, StepVerdict verdict, RandomGenerator random) {
     if (frozen) {
-      verdict.frozen();
+      verdict.skipped("skipped: the liveness phase had started");
       return;
     }
     verdict.begin();
@@ -215,7 +268,12 @@ public final class StepRunner {
       Injection injection = faults.run(fault, began.id(), began.forNanos());
       injections.accept(injection);
       context.events().faultInjected(new FaultInjected(began, written, injection.misses()));
-      verdict.checked(Optional.empty());
+      // A recovery often has nothing to undo.
+      if (FaultCatalogue.has(fault, Trait.RECOVERY)) {
+        verdict.checked(Optional.empty());
+      } else {
+        verdict.injected(injection);
+      }
     }
   }
 

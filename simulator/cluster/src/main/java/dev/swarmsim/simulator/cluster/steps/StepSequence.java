@@ -33,7 +33,7 @@ public final class StepSequence {
                 id, world.nowNanos(), step.action(), step.forNanos(), step.line(), step.mayFail())),
         (failed, problem) -> {
           if (number == started) {
-            error = Optional.of(problem);
+            error = Optional.of(StepVerdict.describe(problem));
           }
         });
   }

@@ -1,9 +1,13 @@
 package dev.swarmsim.simulator.cluster.steps;
 
+import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.machine.Infrastructure;
+import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.text.Durations;
@@ -15,28 +19,39 @@ import java.util.function.Consumer;
 /**
  * Decides the check of one step, over all its repetitions.
  *
- * <p>{@code may-fail} excuses a missing target and a failed command, but not a wrong output. An
- * expectation that could not be evaluated becomes a finding.
+ * <p>{@code may-fail} excuses a missing target and a failed command, but not a wrong output. A step
+ * is untested if none of its repetitions ran, or none had an output for its expectations.
  */
 public final class StepVerdict {
+  private static final String UNFINISHED = "still unfinished when the run ended";
+
   private final Infrastructure infrastructure;
   private final Ledger ledger;
   private final Step step;
-  private final String name;
+  private final boolean mayBeUntested;
   private final int number;
-  private final Consumer<String> problems;
+  private final Consumer<CheckResult> problems;
+  private final List<Injection> injections = new ArrayList<>();
   private int running;
+  private boolean tested;
+  private boolean happened;
+  private String whyNot = "the run ended before it";
 
   /**
-   * @param problems receives each failure, and each expectation that is not checked
+   * @param problems receives the check each time that it fails or is left untested
    */
-  StepVerdict(Infrastructure infrastructure, Ledger ledger, Step step, Consumer<String> problems) {
+  StepVerdict(
+      Infrastructure infrastructure,
+      Ledger ledger,
+      Step step,
+      boolean mayBeUntested,
+      Consumer<CheckResult> problems) {
     this.infrastructure = infrastructure;
     this.ledger = ledger;
     this.step = step;
+    this.mayBeUntested = mayBeUntested;
     this.problems = problems;
-    this.name = title(step);
-    this.number = ledger.enter(name, step.line());
+    this.number = ledger.enter(title(step), step.line());
   }
 
   /** Returns the name of a step's check. */
@@ -47,75 +62,116 @@ public final class StepVerdict {
         .orElseGet(() -> "at %s: %s".formatted(Durations.withDays(step.atNanos()), action));
   }
 
+  /** Returns what to say about a step that has failed, or was left untested. */
+  public static String describe(CheckResult problem) {
+    return (problem.outcome() == CheckResult.Outcome.BROKEN ? "" : UntestedCheck.PREFIX)
+        + problem.detail();
+  }
+
   boolean mayFail() {
     return step.mayFail();
   }
 
-  /** Starts a repetition, which one of the next three methods ends. */
+  /** Returns why no repetition has done what the step says; empty if one has. */
+  Optional<String> whyNotSucceeded() {
+    boolean hadEffect = injections.stream().anyMatch(one -> !one.effects().isEmpty());
+    return happened || hadEffect ? Optional.empty() : Optional.of(whyNot);
+  }
+
+  /** Returns whether it has put a fault in place, even one that nothing has met. */
+  boolean hasApplied() {
+    // A fault that waits for a crash point happens only there.
+    return !FaultCatalogue.has(step.action(), FaultKind.Trait.DEFERRED)
+        && injections.stream().anyMatch(one -> !one.missed());
+  }
+
+  boolean isRunning() {
+    return running > 0;
+  }
+
+  /** Starts a repetition, which one of the next five methods ends. */
   void begin() {
     running++;
+    whyNot = UNFINISHED;
   }
 
   /** Ends a repetition whose expectations were evaluated. */
   void checked(Optional<String> mismatch) {
     running--;
+    happened = true;
     if (mismatch.isPresent()) {
       ledger.fail(number, infrastructure.nowNanos(), mismatch.get());
-      problems.accept(mismatch.get());
+      report(CheckResult.Outcome.BROKEN, mismatch.get());
     } else {
       hold(Passwords.hide(evidence()));
     }
   }
 
+  /** Ends a repetition of a fault, which may have its effect later. Without one it only warns. */
+  void injected(Injection injection) {
+    running--;
+    injections.add(injection);
+    whyNot = injection.missed() ? injection.misses().getFirst().reason() : "it had no effect";
+    hold("");
+  }
+
+  /** Ends a repetition that has succeeded, but had no output for its expectations. */
+  void inVain(String why) {
+    happened = true;
+    excused(why, true);
+  }
+
   /** Ends a repetition that had no target, or no output to check. */
   void failed(String why) {
     if (mayFail()) {
-      running--;
-      skip(why, expectsOutput(step));
+      excused(why, expectsOutput(step));
     } else {
       checked(Optional.of(why));
     }
   }
 
   /**
-   * Ends a repetition whose command failed as {@code may-fail} allows.
+   * Ends a repetition that has failed as {@code may-fail} allows.
    *
-   * @param unchecked whether an expectation was left out because of that
+   * @param untested whether an expectation was left out because of that
    */
-  void excused(String why, boolean unchecked) {
+  void excused(String why, boolean untested) {
     running--;
-    skip(why, unchecked);
+    leaveOut(why, untested);
   }
 
-  /** Records that the liveness phase kept the step from starting. */
-  void frozen() {
-    skip("skipped: the liveness phase had started", expectsOutput(step) || !mayFail());
+  private void leaveOut(String why, boolean untested) {
+    whyNot = why.lines().findFirst().orElse("");
+    if (!untested) {
+      hold(why);
+    } else if (!tested) {
+      ledger.untested(
+          number, infrastructure.nowNanos(), UntestedCheck.Gap.OCCASION, whyNot, mayBeUntested);
+      report(CheckResult.Outcome.UNDECIDED, whyNot);
+    }
   }
 
-  /** Records that the step's condition never came true. */
-  void untriggered() {
-    skip("its condition never came true", expectsOutput(step));
+  /** Records why the step has not started. */
+  void skipped(String why) {
+    leaveOut(why, expectsOutput(step) || !mayFail());
   }
 
   /** Ends a complete run. An open check that is not excused here fails as unfinished. */
   void close() {
-    boolean open = ledger.open(number);
-    if (open ? mayFail() : running > 0) {
-      skip("still unfinished when the run ended", expectsOutput(step));
-    }
-  }
-
-  private void skip(String why, boolean unchecked) {
-    hold(why);
-    if (unchecked) {
-      String reason = why.lines().findFirst().orElse("");
-      infrastructure.addFinding(Ledger.NOT_CHECKED + name + ": " + reason);
-      problems.accept(Ledger.NOT_CHECKED + reason);
+    if (ledger.open(number) && mayFail()) {
+      leaveOut(UNFINISHED, expectsOutput(step));
     }
   }
 
   private void hold(String detail) {
-    ledger.decide(number, CheckResult.Outcome.HELD, infrastructure.nowNanos(), detail);
+    tested = true;
+    ledger.hold(number, infrastructure.nowNanos(), detail);
+  }
+
+  private void report(CheckResult.Outcome outcome, String detail) {
+    problems.accept(
+        new CheckResult(
+            title(step), outcome, Optional.of(infrastructure.nowNanos()), detail, step.line()));
   }
 
   /** Returns whether a step states what it must print, or how it must end. */
@@ -135,7 +191,14 @@ public final class StepVerdict {
     return switch (step.action()) {
       case Action.Command command ->
           command.expectsExit()
-              ? command.refused().map(text -> "was refused").orElse("had its exit code")
+              ? command
+                  .refused()
+                  .map(text -> "was refused")
+                  .orElse(
+                      "had its exit code"
+                          + (command.lacks().isEmpty()
+                              ? ""
+                              : ", and " + output(List.of(), command.lacks())))
               : output(command.shows(), command.lacks());
       case Action.Explain explain -> output(explain.shows(), List.of());
       case Action.Request request ->

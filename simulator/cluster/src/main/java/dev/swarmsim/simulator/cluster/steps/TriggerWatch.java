@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.scenario.Trigger;
 import dev.swarmsim.simulator.scenario.expression.Sample;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 /** Runs a step each time that its {@code when} becomes true, up to the trigger's limit. */
 final class TriggerWatch {
@@ -14,12 +15,15 @@ final class TriggerWatch {
 
   private final SimCluster cluster;
   private final Trigger trigger;
-  private final Runnable step;
+  private final LongConsumer step;
   private long startNanos;
   private boolean held;
   private int fired;
 
-  TriggerWatch(SimCluster cluster, Trigger trigger, Runnable step) {
+  /**
+   * @param step schedules the step after a delay
+   */
+  TriggerWatch(SimCluster cluster, Trigger trigger, LongConsumer step) {
     this.cluster = cluster;
     this.trigger = trigger;
     this.step = step;
@@ -42,7 +46,7 @@ final class TriggerWatch {
       // triggered it. So it gets the next nanosecond, unless it follows a step or the clock.
       EventQueue queue = cluster.infrastructure().queue();
       boolean round = (queue.nowNanos() - startNanos) % ROUND_NANOS == 0;
-      queue.after(trigger.afterNanos() + (round ? 0 : 1), step);
+      step.accept(trigger.afterNanos() + (round ? 0 : 1));
     }
     held = sample.is(true);
     return fired < trigger.times();

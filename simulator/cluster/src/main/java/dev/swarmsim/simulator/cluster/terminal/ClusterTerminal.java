@@ -136,6 +136,19 @@ public final class ClusterTerminal implements ShellClient {
   }
 
   @Override
+  public CompletableFuture<Result> runWatching(
+      String machine, String text, Consumer<Result> clients) {
+    var listener =
+        new TerminalLine.Listener() {
+          @Override
+          public Consumer<Result> commandBegan(String node, String line) {
+            return clients;
+          }
+        };
+    return start(machine, text, listener).result();
+  }
+
+  @Override
   public Running start(String machine, String text) {
     TerminalLine line = start(machine, text, TerminalLine.Listener.NONE);
     return new Running(line.result(), line::interrupt);

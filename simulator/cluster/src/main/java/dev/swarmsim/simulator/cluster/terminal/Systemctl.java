@@ -115,7 +115,7 @@ final class Systemctl {
             : CompletableFuture.completedFuture(0);
     return verb.equals("stop") || (active && verb.equals("start"))
         ? stopped
-        : stopped.thenCompose(unused -> start(program));
+        : stopped.thenCompose(_ -> start(program));
   }
 
   /** A start succeeds, since systemd does not wait for the program to read its files. */
@@ -180,7 +180,7 @@ final class Systemctl {
   }
 
   private void awaitContainers(Runnable then) {
-    CompletableFuture<?> unused =
+    var _ =
         call.sleep(POLL_NANOS)
             .thenRun(() -> {
               if (machine.hardware().hasProcess()

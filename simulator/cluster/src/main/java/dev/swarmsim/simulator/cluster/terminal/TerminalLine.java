@@ -110,7 +110,7 @@ public final class TerminalLine {
     needsShell =
         ShellLine.problem(text).isPresent() || !ScriptCommands.isPlain(ShellLine.read(text));
     shell = Optional.of(ShellLine.start(machine, text, this::write));
-    CompletableFuture<?> unused =
+    var _ =
         shell
             .get()
             .status()
@@ -151,7 +151,7 @@ public final class TerminalLine {
                 interrupt();
               }
             });
-    CompletableFuture<?> unused = result.thenRun(timeout::cancel);
+    var _ = result.thenRun(timeout::cancel);
   }
 
   // ---- Output

@@ -136,7 +136,7 @@ final class LogDrivers {
     }
     if (driver.equals("gelf")) {
       // Only this driver checks its address before the names.
-      var unused = gelfProtocol(options);
+      var _ = gelfProtocol(options);
     }
     for (String name : settings.logOptions().keySet()) {
       if (!name.matches(COMMON) && !name.matches(kind.names())) {
@@ -155,7 +155,7 @@ final class LogDrivers {
     var options = new Options(withoutHidden(settings.logOptions()), HostSetup.STANDARD);
     try {
       kind.onStart().accept(options);
-      var unused = LogAttributes.details(container, image);
+      var _ = LogAttributes.details(container, image);
       if (settings.keepsLog() && !driver.matches("json-file|local|journald")) {
         GoValues.wrapping(
             "error setting up local container log cache: error initializing local log cache driver",

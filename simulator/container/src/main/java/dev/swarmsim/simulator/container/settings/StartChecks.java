@@ -128,7 +128,7 @@ public final class StartChecks {
     }
     if (!profile.isEmpty() && !profile.equals("unconfined") && !host.flag("Privileged")) {
       try {
-        var unused = Json.parse(profile);
+        var _ = Json.parse(profile);
       } catch (JsonException malformed) {
         throw Errors.unclassified("Decoding seccomp profile failed: %s", malformed.getMessage());
       }

@@ -41,7 +41,7 @@ final class Braces {
         pending.push(choices.get(i));
       }
     }
-    return words;
+    return List.copyOf(words);
   }
 
   private static String unquoted(Word.Part part) {
@@ -75,7 +75,7 @@ final class Braces {
         words.getLast().addAll(atoms.subList(marks.getLast() + 1, atoms.size()));
       }
       if (!words.isEmpty()) {
-        return words;
+        return List.copyOf(words);
       }
     }
     return List.of();
@@ -91,7 +91,7 @@ final class Braces {
         marks.add(i);
       }
       if (depth == 0) {
-        return marks;
+        return List.copyOf(marks);
       }
     }
     return List.of();
@@ -113,7 +113,7 @@ final class Braces {
       int value = last < first ? first - i : first + i;
       choices.add(atoms(letters ? String.valueOf((char) value) : Integer.toString(value)));
     }
-    return choices;
+    return List.copyOf(choices);
   }
 
   private static boolean isLetter(String bound) {

@@ -214,7 +214,7 @@ final class Builtins {
       if (rest.size() > 1 || !rest.getFirst().matches("[0-9]{1,9}")) {
         return ControlFlow.UNKNOWN;
       }
-      var unused = shell.ended(Integer.parseInt(rest.getFirst()));
+      var _ = shell.ended(Integer.parseInt(rest.getFirst()));
     }
     return ControlFlow.EXIT;
   }

@@ -38,7 +38,7 @@ public final class ProgramCall {
   /** Runs a program as the current command of a shell. */
   static ControlFlow run(MachineProgram program, Shell shell, ShellLine line, List<String> words) {
     var call = new ProgramCall(shell, line, words);
-    CompletableFuture<?> unused =
+    var _ =
         CompletableFuture.completedFuture(call)
             .thenCompose(program::start)
             .whenComplete((code, failure) -> {

@@ -100,7 +100,7 @@ final class ShellClock {
         (ids.isEmpty() ? jobs.keySet() : ids)
             .stream().mapToLong(id -> jobs.getOrDefault(id, 0L)).reduce(nanos, Math::max);
     long signalNanos = Math.max(nanos, shell.trap().dueNanos());
-    var unused = shell.ended(signalNanos < endNanos ? TERMINATED : 0);
+    var _ = shell.ended(signalNanos < endNanos ? TERMINATED : 0);
     return waitUntil(Math.min(signalNanos, endNanos));
   }
 

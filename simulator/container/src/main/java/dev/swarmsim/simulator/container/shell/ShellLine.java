@@ -195,8 +195,7 @@ public final class ShellLine {
     }
     waiting = Optional.of(interrupt);
     // The future may complete in the middle of an event of the cluster.
-    CompletableFuture<?> unused =
-        done.whenComplete((value, failure) -> machine.after(0, () -> wake(interrupt)));
+    var _ = done.whenComplete((value, failure) -> machine.after(0, () -> wake(interrupt)));
     return ControlFlow.SUSPENDED;
   }
 

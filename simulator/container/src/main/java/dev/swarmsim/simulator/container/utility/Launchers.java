@@ -100,7 +100,7 @@ final class Launchers {
       long periodNanos,
       CompletableFuture<Integer> ended) {
     call.print(title);
-    CompletableFuture<?> unused =
+    var _ =
         call.spawn(script)
             .status()
             .thenCompose(code ->

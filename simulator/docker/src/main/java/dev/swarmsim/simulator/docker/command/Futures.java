@@ -26,14 +26,14 @@ public final class Futures {
     CompletableFuture<Void> chain = done();
     for (T item : items) {
       chain =
-          chain.thenCompose(ignored ->
+          chain.thenCompose(_ ->
               start(action, item)
                   .exceptionally(failure -> {
                     refusals.add(refusal(failure));
                     return null;
                   }));
     }
-    return chain.thenAccept(ignored -> {
+    return chain.thenAccept(_ -> {
       if (!refusals.isEmpty()) {
         throw DockerException.refusal(String.join("\n", refusals));
       }
@@ -42,7 +42,7 @@ public final class Futures {
 
   private static <T> CompletableFuture<Void> start(
       Function<T, CompletableFuture<Void>> action, T item) {
-    return done().thenCompose(ignored -> action.apply(item));
+    return done().thenCompose(_ -> action.apply(item));
   }
 
   /**
@@ -61,7 +61,7 @@ public final class Futures {
 
   /** Calls back when a future succeeds or fails. The callback must not throw. */
   public static <T> void whenEnded(CompletableFuture<T> future, BiConsumer<T, Throwable> callback) {
-    var unused = future.whenComplete(callback);
+    var _ = future.whenComplete(callback);
   }
 
   /** Unwraps the cause of a future's failure. */

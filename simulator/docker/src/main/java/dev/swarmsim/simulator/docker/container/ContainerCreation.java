@@ -20,8 +20,8 @@ final class ContainerCreation {
   static CompletableFuture<String> create(
       CommandContext context, StandaloneOptions options, List<String> words, boolean attached) {
     return Futures.done()
-        .thenCompose(ignored -> image(context, words.getFirst()))
-        .thenCompose(ignored ->
+        .thenCompose(_ -> image(context, words.getFirst()))
+        .thenCompose(_ ->
             context
                 .daemon()
                 .containers()

@@ -47,7 +47,7 @@ final class ContainerRunCommand extends Subcommand {
   /** Docker prints the id of a container that cannot be started, too. */
   private static CompletableFuture<Void> started(CommandContext context, String id) {
     context.print(id);
-    return start(context, id).thenAccept(ignored -> {});
+    return start(context, id).thenAccept(_ -> {});
   }
 
   private static CompletableFuture<?> start(CommandContext context, String id) {
@@ -85,11 +85,11 @@ final class ContainerRunCommand extends Subcommand {
       options.print(context, context.engine().logs(id), "");
       if (context.streams().forwardsCtrlC()) {
         // It fails only if the container has ended already.
-        CompletableFuture<?> unused = context.engine().lifecycle().kill(id, "SIGINT");
+        var _ = context.engine().lifecycle().kill(id, "SIGINT");
       }
     });
     return start(context, id)
-        .thenCompose(ignored -> over)
+        .thenCompose(_ -> over)
         .thenAccept(code -> {
           if (code != 0) {
             throw new DockerException(code, "");

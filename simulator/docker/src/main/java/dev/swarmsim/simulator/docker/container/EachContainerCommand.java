@@ -12,8 +12,7 @@ abstract class EachContainerCommand extends Subcommand {
   public final CompletableFuture<Void> run(CommandContext context) {
     return Futures.forEach(
         arguments(),
-        reference ->
-            act(context, reference).thenAccept(ignored -> context.print(printed(reference))));
+        reference -> act(context, reference).thenAccept(_ -> context.print(printed(reference))));
   }
 
   /** Acts on one container. Errors are reported after all containers are processed. */

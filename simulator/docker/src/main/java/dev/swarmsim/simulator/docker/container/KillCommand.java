@@ -23,7 +23,7 @@ final class KillCommand extends Subcommand {
   public CompletableFuture<Void> run(CommandContext context) {
     return Futures.forEach(
         arguments(),
-        container -> kill(context, container).thenAccept(ignored -> context.print(container)));
+        container -> kill(context, container).thenAccept(_ -> context.print(container)));
   }
 
   private CompletableFuture<Void> kill(CommandContext context, String container) {

@@ -132,7 +132,7 @@ final class NetworkOptions {
             (port.getPublishedPort() == 0 ? "" : Integer.toString(port.getPublishedPort()))
                 + (port.getLastPublishedPort() == 0 ? "" : "-" + port.getLastPublishedPort());
         bindings
-            .computeIfAbsent(key(port), unused -> new ArrayList<>())
+            .computeIfAbsent(key(port), _ -> new ArrayList<>())
             .add(Map.of("HostIp", port.getHostIp(), "HostPort", published));
       }
     }

@@ -40,7 +40,7 @@ public final class SpecEdits {
     List<String> kept = new ArrayList<>(before);
     kept.removeIf(variable -> remove.contains(key(variable)));
     if (add.isEmpty()) {
-      return kept;
+      return List.copyOf(kept);
     }
     SortedMap<String, String> byKey = new TreeMap<>();
     kept.forEach(variable -> byKey.put(key(variable), variable));

@@ -38,7 +38,7 @@ public final class LogWatch {
     return context
         .clock()
         .sleep(PERIOD_NANOS)
-        .thenCompose(ignored -> {
+        .thenCompose(_ -> {
           if (context.interrupted()) {
             return new CompletableFuture<Void>();
           }

@@ -48,7 +48,7 @@ final class NodeUpdateCommand extends Subcommand {
         .nodes()
         .find(reference)
         .thenCompose(node -> daemon.nodes().update(node, edited(node)))
-        .thenAccept(ignored -> context.print(reference));
+        .thenAccept(_ -> context.print(reference));
   }
 
   private NodeSpec edited(Node node) {

@@ -17,7 +17,7 @@ record RoleChange(NodeSpec.Role role, String changed) {
   CompletableFuture<Void> run(CommandContext context, List<String> references) {
     CompletableFuture<Void> chain = Futures.done();
     for (String reference : references) {
-      chain = chain.thenCompose(ignored -> change(context, reference));
+      chain = chain.thenCompose(_ -> change(context, reference));
     }
     return chain;
   }
@@ -37,7 +37,7 @@ record RoleChange(NodeSpec.Role role, String changed) {
           return daemon
               .nodes()
               .update(node, spec)
-              .thenAccept(ignored -> context.print(changed.formatted(reference)));
+              .thenAccept(_ -> context.print(changed.formatted(reference)));
         });
   }
 }

@@ -51,7 +51,7 @@ public final class Convergence {
   // Callbacks instead of chained futures, so that a long wait retains no memory.
   private void poll() {
     Futures.whenEnded(
-        Futures.done().thenCompose(ignored -> ask()),
+        Futures.done().thenCompose(_ -> ask()),
         (converged, failure) -> {
           if (failure != null) {
             done.completeExceptionally(Futures.cause(failure));
@@ -92,7 +92,7 @@ public final class Convergence {
   private void sleep() {
     Futures.whenEnded(
         context.clock().sleep(POLL_NANOS),
-        (ignored, failure) -> {
+        (_, failure) -> {
           if (failure != null) {
             done.completeExceptionally(failure);
           } else {

@@ -47,9 +47,10 @@ final class ConvergenceWatch {
   }
 
   /**
+   * Returns whether there is nothing more to wait for.
+   *
    * @param tasks the service's up-to-date tasks
    * @param activeNodes the ids of the nodes that are not down
-   * @return whether there is nothing more to wait for
    * @throws DockerException if the update, or its rollback, was paused
    */
   boolean look(long nowNanos, Service service, List<Task> tasks, SortedSet<String> activeNodes) {

@@ -32,7 +32,7 @@ final class ReplicatedJobProgress extends TaskProgress {
     long active = 0;
     long completed = 0;
     for (Task task : bySlot(service, tasks).values()) {
-      int place = places.computeIfAbsent(task.getSlot(), ignored -> places.size() + 1);
+      int place = places.computeIfAbsent(task.getSlot(), _ -> places.size() + 1);
       TaskState state = task.getStatus().getState();
       if (state == TaskState.COMPLETE) {
         completed++;

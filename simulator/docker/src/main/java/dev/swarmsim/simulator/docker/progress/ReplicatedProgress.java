@@ -28,7 +28,7 @@ final class ReplicatedProgress extends TaskProgress {
     recheck(bySlot.values());
     long running = 0;
     for (Task task : bySlot.values()) {
-      int place = places.computeIfAbsent(task.getSlot(), ignored -> places.size() + 1);
+      int place = places.computeIfAbsent(task.getSlot(), _ -> places.size() + 1);
       if (runs(task)) {
         running++;
       }

@@ -107,7 +107,7 @@ final class ServiceLogsCommand extends Subcommand {
 
   private void lookAgain(CommandContext context, AtomicReference<Found> latest) {
     Futures.whenEnded(
-        context.clock().sleep(TASKS_PERIOD_NANOS).thenCompose(ignored -> look(context)),
+        context.clock().sleep(TASKS_PERIOD_NANOS).thenCompose(_ -> look(context)),
         (found, failure) -> {
           if (failure == null) {
             latest.set(found);

@@ -29,7 +29,7 @@ final class ServiceRollbackCommand extends Subcommand {
         .services()
         .find(reference)
         .thenCompose(daemon.services()::rollback)
-        .thenCompose(ignored -> {
+        .thenCompose(_ -> {
           context.print(reference);
           return wait.detach()
               ? Futures.done()

@@ -74,13 +74,13 @@ final class ServiceScaleCommand extends Subcommand {
     List<String> scaled = new ArrayList<>();
     List<String> refusals = new ArrayList<>();
     return named(targets(), Target::service, refusals, target -> scale(context, target, scaled))
-        .thenCompose(ignored ->
+        .thenCompose(_ ->
             named(
                 detach ? List.of() : scaled,
                 Function.identity(),
                 refusals,
                 service -> new Convergence(context, service, false).await()))
-        .thenAccept(ignored -> {
+        .thenAccept(_ -> {
           if (!refusals.isEmpty()) {
             throw DockerException.refusal(String.join("\n", refusals));
           }
@@ -95,7 +95,7 @@ final class ServiceScaleCommand extends Subcommand {
         .find(target.service())
         .thenCompose(service ->
             context.daemon().services().update(service, scaled(service, replicas(target))))
-        .thenAccept(ignored -> {
+        .thenAccept(_ -> {
           context.print(target.service() + " scaled to " + target.replicas());
           scaled.add(target.service());
         });
@@ -124,7 +124,7 @@ final class ServiceScaleCommand extends Subcommand {
         items,
         item ->
             Futures.done()
-                .thenCompose(ignored -> action.apply(item))
+                .thenCompose(_ -> action.apply(item))
                 .exceptionally(failure -> {
                   refusals.add(name.apply(item) + ": " + Futures.refusal(failure));
                   return null;

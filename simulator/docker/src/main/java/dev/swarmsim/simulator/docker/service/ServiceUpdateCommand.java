@@ -124,7 +124,7 @@ final class ServiceUpdateCommand extends Subcommand {
                         runtime.registryAuth(),
                         !container.noResolveImage()))
                 .thenCompose(spec -> daemon.services().update(service, spec)))
-        .thenCompose(ignored -> {
+        .thenCompose(_ -> {
           context.print(reference);
           return wait.detach()
               ? Futures.done()

@@ -121,7 +121,7 @@ final class StackDeployCommand extends Subcommand implements StackDefinition {
   private CompletableFuture<Void> converge(CommandContext context, List<String> ids) {
     CompletableFuture<Void> chain = Futures.done();
     for (String id : ids) {
-      chain = chain.thenCompose(ignored -> new Convergence(context, id, quiet).await());
+      chain = chain.thenCompose(_ -> new Convergence(context, id, quiet).await());
     }
     return chain;
   }

@@ -57,11 +57,11 @@ final class StackDeployment {
   /** Deploys the stack and returns the service ids in order of creation or update. */
   CompletableFuture<List<String>> deploy(boolean prune) {
     return (prune ? prune() : Futures.done())
-        .thenCompose(ignored -> checkExternalNetworks())
-        .thenCompose(ignored -> createNetworks())
-        .thenCompose(ignored -> createSecrets())
-        .thenCompose(ignored -> createConfigs())
-        .thenCompose(ignored -> references())
+        .thenCompose(_ -> checkExternalNetworks())
+        .thenCompose(_ -> createNetworks())
+        .thenCompose(_ -> createSecrets())
+        .thenCompose(_ -> createConfigs())
+        .thenCompose(_ -> references())
         .thenCompose(this::deployServices);
   }
 
@@ -231,7 +231,7 @@ final class StackDeployment {
               context.tieBreak().sorted(specs, spec -> spec.getAnnotations().getName()),
               spec -> put(spec, there, ids));
         })
-        .thenApply(ignored -> ids);
+        .thenApply(_ -> ids);
   }
 
   private CompletableFuture<Void> put(
@@ -311,13 +311,13 @@ final class StackDeployment {
       List<T> items, Function<T, CompletableFuture<Void>> action) {
     CompletableFuture<Void> chain = Futures.done();
     for (T item : items) {
-      chain = chain.thenCompose(ignored -> action.apply(item));
+      chain = chain.thenCompose(_ -> action.apply(item));
     }
     return chain;
   }
 
   private static CompletableFuture<Void> done(CompletableFuture<?> future) {
-    return future.thenAccept(ignored -> {});
+    return future.thenAccept(_ -> {});
   }
 
   private static CompletableFuture<Void> withErrorPrefix(

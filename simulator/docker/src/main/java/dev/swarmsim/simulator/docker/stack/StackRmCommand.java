@@ -56,10 +56,10 @@ final class StackRmCommand extends Subcommand {
     for (String stack : arguments()) {
       chain =
           chain
-              .thenCompose(ignored -> holdings(context, stack))
+              .thenCompose(_ -> holdings(context, stack))
               .thenCompose(holdings -> remove(context, stack, holdings, failed));
     }
-    return chain.thenAccept(ignored -> {
+    return chain.thenAccept(_ -> {
       if (!failed.isEmpty()) {
         throw DockerException.refusal(String.join("\n", failed));
       }
@@ -170,7 +170,7 @@ final class StackRmCommand extends Subcommand {
             context.print("Removing %s %s".formatted(kind, annotations.getName()));
             return removal
                 .get()
-                .thenApply(ignored -> well)
+                .thenApply(_ -> well)
                 .exceptionally(failure -> {
                   // Docker ends this line with no newline.
                   context.printErrorText(
@@ -197,7 +197,7 @@ final class StackRmCommand extends Subcommand {
                   .noneMatch(StackRmCommand::lives);
           return gone || context.interrupted()
               ? Futures.done()
-              : context.clock().sleep(POLL_NANOS).thenCompose(ignored -> tasksGone(context, stack));
+              : context.clock().sleep(POLL_NANOS).thenCompose(_ -> tasksGone(context, stack));
         });
   }
 

@@ -60,7 +60,7 @@ final class SwarmCaCommand extends Subcommand {
           return daemon
               .swarm()
               .update(rotation(cluster))
-              .thenCompose(ignored -> detach ? Futures.done() : attach(context));
+              .thenCompose(_ -> detach ? Futures.done() : attach(context));
         });
   }
 

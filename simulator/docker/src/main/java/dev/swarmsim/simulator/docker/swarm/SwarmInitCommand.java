@@ -81,11 +81,11 @@ final class SwarmInitCommand extends Subcommand {
           context.print("Swarm initialized: current node (" + id + ") is now a manager.\n");
           return JoinAdvice.print(context, false);
         })
-        .thenAccept(ignored ->
+        .thenAccept(_ ->
             context.print(
                 "To add a manager to this swarm, run 'docker swarm join-token manager' and"
                     + " follow the instructions."))
-        .thenCompose(ignored -> printEnd(context, settings.getAutoLockManagers()));
+        .thenCompose(_ -> printEnd(context, settings.getAutoLockManagers()));
   }
 
   private static CompletableFuture<Void> printEnd(CommandContext context, boolean autolock) {

@@ -39,7 +39,7 @@ final class SwarmJoinTokenCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    return (rotate ? rotate(context) : Futures.done()).thenCompose(ignored -> print(context));
+    return (rotate ? rotate(context) : Futures.done()).thenCompose(_ -> print(context));
   }
 
   private CompletableFuture<Void> rotate(CommandContext context) {
@@ -48,7 +48,7 @@ final class SwarmJoinTokenCommand extends Subcommand {
         .swarm()
         .inspect()
         .thenCompose(cluster -> daemon.swarm().update(rotation(cluster)))
-        .thenAccept(ignored -> {
+        .thenAccept(_ -> {
           if (!quiet) {
             context.print(
                 "Successfully rotated %s join token.\n".formatted(arguments().getFirst()));

@@ -22,6 +22,6 @@ final class SwarmLeaveCommand extends Subcommand {
     return context
         .engine()
         .swarmLeave(force)
-        .thenAccept(ignored -> context.print("Node left the swarm."));
+        .thenAccept(_ -> context.print("Node left the swarm."));
   }
 }

@@ -29,7 +29,7 @@ final class SwarmUnlockKeyCommand extends Subcommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
     return (rotate ? rotate(context) : Futures.done())
-        .thenCompose(ignored -> fetch(context))
+        .thenCompose(_ -> fetch(context))
         .thenAccept(key -> print(context, key));
   }
 
@@ -39,7 +39,7 @@ final class SwarmUnlockKeyCommand extends Subcommand {
         .swarm()
         .inspect()
         .thenCompose(cluster -> daemon.swarm().update(rotation(cluster)))
-        .thenAccept(ignored -> {
+        .thenAccept(_ -> {
           if (!quiet) {
             context.print("Successfully rotated manager unlock key.");
           }

@@ -62,7 +62,7 @@ final class SwarmUpdateCommand extends Subcommand {
                 .setVersion(cluster.getMeta().getVersion())
                 .setSpec(requested)
                 .build())
-        .thenCompose(ignored -> {
+        .thenCompose(_ -> {
           context.print("Swarm updated.");
           return locks
               ? context.daemon().swarm().unlockKey()

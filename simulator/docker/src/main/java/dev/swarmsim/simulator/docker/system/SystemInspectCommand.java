@@ -90,7 +90,7 @@ final class SystemInspectCommand extends InspectingCommand {
   private static CompletableFuture<Optional<Map<String, Object>>> query(
       CommandContext context, String kind, String reference) {
     return Futures.done()
-        .thenCompose(ignored -> inspect(context, kind, reference))
+        .thenCompose(_ -> inspect(context, kind, reference))
         .thenApply(Optional::of)
         .exceptionallyCompose(failure ->
             Futures.cause(failure) instanceof EngineException error

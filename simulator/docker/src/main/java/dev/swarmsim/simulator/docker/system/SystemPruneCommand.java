@@ -56,9 +56,9 @@ final class SystemPruneCommand extends Subcommand {
         .containers()
         .prune(options.filters())
         .thenAccept(ids -> Removed.print(context, "Deleted Containers:", ids))
-        .thenCompose(ignored -> daemon.networks().prune(options.filters()))
+        .thenCompose(_ -> daemon.networks().prune(options.filters()))
         .thenAccept(names -> Removed.print(context, "Deleted Networks:", names))
-        .thenAccept(ignored -> {
+        .thenAccept(_ -> {
           if (volumes) {
             Removed.print(context, "Deleted Volumes:", daemon.volumes().prune(options.filters()));
           }

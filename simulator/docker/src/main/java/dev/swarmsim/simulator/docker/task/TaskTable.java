@@ -60,7 +60,7 @@ public final class TaskTable {
    */
   static void check(TaskOptions options) {
     listing(options).check(options.list().format());
-    var unused = new TaskFilter(options.list().filters());
+    var _ = new TaskFilter(options.list().filters());
   }
 
   private static ListFormatter<Row> listing(TaskOptions options) {

@@ -493,7 +493,7 @@ public final class KubeDrawing implements ObjectDrawing {
                   : "service:" + PodNames.qualified(about.text("namespace"), about.text("name"));
           if (subject.isEmpty() || subject.equals(key)) {
             histories
-                .computeIfAbsent(key, unused -> new ArrayList<>())
+                .computeIfAbsent(key, _ -> new ArrayList<>())
                 .add(
                     List.of(
                         Math.max(0, rows.micros(dateOf(event) - ProcessTimers.EPOCH_NANOS)),

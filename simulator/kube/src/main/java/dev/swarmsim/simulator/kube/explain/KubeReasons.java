@@ -22,7 +22,6 @@ import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.node.PodHost;
-import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -98,14 +97,8 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
 
   @Override
   public List<FactReason> ofShortfall(String workload, Goal goal) {
-    WorkloadName name = WorkloadName.of(workload);
     List<Tree> pods = new KubeSubjects(cluster).podsNamed(workload).toList();
-    List<Tree> owners =
-        KubeSubjects.KINDS.stream()
-            .flatMap(kind -> cluster.objects().all(kind).stream())
-            .filter(one -> one.name().equals(name.name()) && name.appliesTo(one.namespace()))
-            .filter(one -> one.has("spec.template") || one.has("spec.jobTemplate"))
-            .toList();
+    List<Tree> owners = new RolloutOutlook(cluster, workload).owners();
     if (pods.isEmpty() && owners.isEmpty()) {
       return List.of(Kind.NO_WORKLOAD.of(workload));
     }
@@ -123,7 +116,10 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
           && goal != Goal.RUNNING
           && !cluster.node(Pods.node(pod)).host().isReady(pod.uid())) {
         // The kubelet has not reported that yet.
-        reasons.add(Kind.NOT_READY.of(workload).quoting("it fails a probe, or has stopped"));
+        reasons.add(
+            Kind.NOT_READY
+                .of(workload)
+                .quoting(diagnosis.probeKill(pod).orElse("it fails a probe, or has stopped")));
       }
     }
     var causes = new ArrayList<UnitCause>();
@@ -135,7 +131,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
           default -> goal != Goal.UPDATED && !uncreated;
         });
     reasons.addAll(UnitCause.reasons(causes, workload, ""));
-    return reasons;
+    return List.copyOf(reasons);
   }
 
   @Override
@@ -145,12 +141,37 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
           Pods.lastingContainers(pod)
               .anyMatch(one -> one.has("readinessProbe") || one.has("livenessProbe"));
       Optional<PodHost> host = cluster.network().machine(Pods.node(pod));
+      // A liveness probe stops a container also after its pod has turned unready.
+      boolean killed = Pods.lastingContainers(pod).anyMatch(one -> one.has("livenessProbe"));
       if (probed
-          && host.filter(own -> own.isReady(pod.uid()) && own.failsProbes(pod.uid())).isPresent()) {
+          && host.filter(own -> (killed || own.isReady(pod.uid())) && own.failsProbes(pod.uid()))
+              .isPresent()) {
         return true;
       }
     }
     return false;
+  }
+
+  @Override
+  public boolean awaitsTakeover() {
+    var plane = new PlaneOutlook(cluster);
+    return Stream.of(KubeNode.CONTROLLER_MANAGER, KubeNode.SCHEDULER)
+        .anyMatch(program -> !plane.acts(program) && plane.hasCandidate(program));
+  }
+
+  @Override
+  public boolean isRollingOut(String workload) {
+    return new RolloutOutlook(cluster, workload).isUnderWay();
+  }
+
+  @Override
+  public boolean awaitsFailure(String workload, long withinNanos) {
+    return new RolloutOutlook(cluster, workload).awaitsFailure(withinNanos);
+  }
+
+  @Override
+  public Optional<String> latestRelease(String workload) {
+    return new RolloutOutlook(cluster, workload).latestRelease();
   }
 
   private Explanation explanation(String subject, ExplanationText text) {

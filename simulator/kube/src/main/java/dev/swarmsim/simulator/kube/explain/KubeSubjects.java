@@ -115,7 +115,7 @@ record KubeSubjects(KubeSoftware cluster) {
         candidates.add(one);
       }
     }
-    return candidates;
+    return List.copyOf(candidates);
   }
 
   private static boolean hasPrefix(ApiKind kind, Tree object, List<String> parts) {

@@ -203,7 +203,7 @@ public record PlaneOutlook(KubeSoftware cluster) {
             new UnitCause(outage().isPresent() || hasCandidate(program) ? delayed : down, found));
   }
 
-  private boolean hasCandidate(String program) {
+  boolean hasCandidate(String program) {
     return workingServers().stream().anyMatch(name -> cluster.node(name).isLive(program));
   }
 

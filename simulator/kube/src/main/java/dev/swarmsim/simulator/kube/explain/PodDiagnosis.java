@@ -93,9 +93,15 @@ record PodDiagnosis(
     } else if (!node.host().machine().up()) {
       reasons.addFirst(Kind.NODE_LOST.of(Pods.node(pod)));
     } else if (pod.isDeleting()) {
-      reasons.add(Kind.REPLACING.of(workload));
+      reasons.add(
+          Kind.REPLACING
+              .of(workload)
+              .quoting(Conditions.find(pod, "DisruptionTarget").text("message")));
     } else if (!runs(pod)) {
-      reasons.add((Pods.phase(pod).equals("Pending") ? Kind.STARTING : Kind.EXITED).of(workload));
+      reasons.add(
+          Pods.phase(pod).equals("Pending")
+              ? Kind.STARTING.of(workload)
+              : Kind.EXITED.of(workload).quoting(probeKill(pod).orElse("")));
     }
     return reasons;
   }
@@ -314,18 +320,25 @@ record PodDiagnosis(
           && cluster.nowNanos() - PlaneOutlook.virtualNanos(ended.text("finishedAt"))
               < 10 * Times.MINUTE) {
         return Optional.of(
-            exits(restarts + "; it last exited with code " + ended.number("exitCode")));
+            exits(pod, restarts + "; it last exited with code " + ended.number("exitCode")));
       }
     }
     return Optional.empty();
   }
 
-  private static UnitCause exits(String effect) {
+  private UnitCause exits(Tree pod, String effect) {
+    Optional<String> kill = probeKill(pod);
     return new UnitCause(
         Kind.EXITED,
         effect,
-        "restartPolicy, and the livenessProbe if it has one",
-        "read kubectl logs --previous, and fix the program or its probe");
+        kill.orElse("restartPolicy"),
+        "read kubectl logs --previous, and fix the program"
+            + (kill.isPresent() ? " or its probe" : ""));
+  }
+
+  /** Describes the probe for which the kubelet has stopped the latest container that ended. */
+  Optional<String> probeKill(Tree pod) {
+    return cluster.network().machine(Pods.node(pod)).flatMap(host -> host.lastProbeKill(pod.uid()));
   }
 
   private Optional<UnitCause> unready(Tree pod) {
@@ -419,7 +432,7 @@ record PodDiagnosis(
       return Optional.of(
           ended.text("reason").equals("OOMKilled")
               ? new UnitCause(Kind.EXITED, MemoryReasons.ofKill(cluster, pod, status, effect))
-              : exits(effect));
+              : exits(pod, effect));
     } else if (reason.contains("Error")) {
       return Optional.of(
           new UnitCause(

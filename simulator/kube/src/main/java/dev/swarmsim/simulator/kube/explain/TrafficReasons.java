@@ -72,7 +72,7 @@ record TrafficReasons(ObjectCache objects) {
           clients
               .computeIfAbsent(
                   leaves ? isolation(target, "Ingress") : isolation(pod, "Egress"),
-                  unused -> new TreeSet<>())
+                  _ -> new TreeSet<>())
               .add(PodHost.workload(pod));
         }
       }

@@ -236,7 +236,7 @@ final class AssumedObjects {
   }
 
   private void put(ApiKind kind, String namespace, String name, UnaryOperator<Tree> complete) {
-    SortedMap<String, Tree> byKey = assumed.computeIfAbsent(kind, unused -> new TreeMap<>());
+    SortedMap<String, Tree> byKey = assumed.computeIfAbsent(kind, _ -> new TreeMap<>());
     Tree object = byKey.get(namespace + "/" + name);
     if (object == null) {
       object = invented(capture, kind, kind.named(namespace, name));

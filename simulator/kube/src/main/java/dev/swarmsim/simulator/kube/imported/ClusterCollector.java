@@ -120,7 +120,7 @@ public final class ClusterCollector {
   }
 
   private void note(String sort, String name) {
-    leftOut.computeIfAbsent(sort, unused -> new TreeSet<>()).add(name);
+    leftOut.computeIfAbsent(sort, _ -> new TreeSet<>()).add(name);
   }
 
   /** Adds what a command has printed. */
@@ -218,7 +218,7 @@ public final class ClusterCollector {
     } catch (ImportException invalid) {
       stored = normal(kind, damaged.repair(kind, stored), unknownFields);
     }
-    SortedMap<String, Tree> byKey = objects.computeIfAbsent(kind, unused -> new TreeMap<>());
+    SortedMap<String, Tree> byKey = objects.computeIfAbsent(kind, _ -> new TreeMap<>());
     String id = kind + " " + stored.key();
     if (PERMANENT.contains(id)
         && !byKey.getOrDefault(stored.key(), stored).uid().equals(stored.uid())) {

@@ -293,7 +293,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
                     capture.knows(kind)
                         ? "assumed: " + capture.version() + " is too old for"
                         : "unknown, since " + reason,
-                    unused -> new ArrayList<>())
+                    _ -> new ArrayList<>())
                 .add(kind.plural()));
     capture
         .partial()
@@ -303,7 +303,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
                     kind.isNamespaced() && !saved.isEmpty()
                         ? "unknown outside the namespaces " + Prose.list(saved)
                         : "unknown, except for those that were saved",
-                    unused -> new ArrayList<>())
+                    _ -> new ArrayList<>())
                 .add(kind.plural()));
     unread.forEach((reason, kinds) -> notes.add(reason + ": " + String.join(", ", kinds)));
     if (!capture.version().matches("|v1\\.34\\..*")) {

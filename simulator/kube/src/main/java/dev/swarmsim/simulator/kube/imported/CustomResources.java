@@ -161,7 +161,7 @@ public record CustomResources(
     }
     var byReason = new TreeMap<String, List<String>>();
     unread.forEach(
-        (name, reason) -> byReason.computeIfAbsent(reason, unused -> new ArrayList<>()).add(name));
+        (name, reason) -> byReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(name));
     byReason.remove(NOT_SAVED);
     byReason.forEach(
         (reason, names) -> NoteText.add(notes, "unknown, since " + reason + ": %s", names));

@@ -92,7 +92,7 @@ final class DamagedValues {
 
   private static boolean isSound(SchemaType type, String key, Object value) {
     try {
-      var unused = new TreeDecoder(false).decode(type, Tree.of(key, value));
+      var _ = new TreeDecoder(false).decode(type, Tree.of(key, value));
       return true;
     } catch (IllegalArgumentException mistyped) {
       return false;

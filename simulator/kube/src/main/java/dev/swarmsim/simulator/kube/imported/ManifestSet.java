@@ -164,7 +164,7 @@ public final class ManifestSet {
           object.without("metadata.annotations").withDefault("metadata.namespace", namespace));
     } else if (known.get() != ApiKind.DEFINITION) {
       objects
-          .computeIfAbsent(known.get(), unused -> new ArrayList<>())
+          .computeIfAbsent(known.get(), _ -> new ArrayList<>())
           .add(decode(place, known.get(), object));
       origins.put(known.get().kind() + " " + all(known.get()).getLast().key(), place);
     }

@@ -294,8 +294,7 @@ public final class PrivateValues {
     String hidden =
         encoding.apply(
             placeholders.computeIfAbsent(
-                List.of(namespace, name, value),
-                unused -> key.placeholder(namespace, name, value)));
+                List.of(namespace, name, value), _ -> key.placeholder(namespace, name, value)));
     return used.test(hidden) ? hidden : value;
   }
 }

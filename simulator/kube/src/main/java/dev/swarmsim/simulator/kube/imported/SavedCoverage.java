@@ -54,7 +54,7 @@ final class SavedCoverage {
   private final Map<ApiKind, List<String>> damaged = new EnumMap<>(ApiKind.class);
 
   void damaged(ApiKind kind, String path) {
-    damaged.computeIfAbsent(kind, unused -> new ArrayList<>()).add(path);
+    damaged.computeIfAbsent(kind, _ -> new ArrayList<>()).add(path);
   }
 
   void complete(ApiKind kind) {
@@ -62,7 +62,7 @@ final class SavedCoverage {
   }
 
   void emptyList(ApiKind kind, String path) {
-    empty.computeIfAbsent(kind, unused -> new ArrayList<>()).add(path);
+    empty.computeIfAbsent(kind, _ -> new ArrayList<>()).add(path);
   }
 
   /** Records the objects that one command has printed. */
@@ -71,7 +71,7 @@ final class SavedCoverage {
         objects.stream().map(Tree::namespace).filter(name -> !name.isEmpty()).distinct().toList();
     for (ApiKind kind :
         objects.stream().flatMap(one -> ApiKind.of(one).stream()).distinct().toList()) {
-      listed.computeIfAbsent(kind, unused -> new HashSet<>()).addAll(namespaces);
+      listed.computeIfAbsent(kind, _ -> new HashSet<>()).addAll(namespaces);
       if (!kind.isNamespaced() || namespaces.size() > 1) {
         spanning.add(kind);
       } else if (SavedKinds.segments(path).containsAll(namespaces)) {
@@ -114,7 +114,7 @@ final class SavedCoverage {
     damaged.forEach((kind, paths) ->
         paths.forEach(path ->
             lacking
-                .computeIfAbsent(kind, unused -> new HashSet<>())
+                .computeIfAbsent(kind, _ -> new HashSet<>())
                 .addAll(kind.isNamespaced() ? SavedKinds.segments(path) : names)));
     var partial = new TreeMap<ApiKind, SortedSet<String>>();
     objects.forEach((kind, all) -> {
@@ -162,7 +162,7 @@ final class SavedCoverage {
                 lackedBy(kind, object, saved)
                     .forEach(missing ->
                         lacking
-                            .computeIfAbsent(missing, unused -> new HashSet<>())
+                            .computeIfAbsent(missing, _ -> new HashSet<>())
                             .add(object.namespace()))));
     return lacking;
   }

@@ -114,7 +114,7 @@ final class StartingObjects {
         (address, node) -> {
           if (Addresses.isValid(address)) {
             users
-                .computeIfAbsent(Addresses.parse(address) / RANGE_SIZE, unused -> new TreeSet<>())
+                .computeIfAbsent(Addresses.parse(address) / RANGE_SIZE, _ -> new TreeSet<>())
                 .add(node);
           }
         };
@@ -187,7 +187,7 @@ final class StartingObjects {
   /** Returns whether the simulation can read the schedule of a cron job. */
   static boolean hasSchedule(Tree cron) {
     try {
-      var unused = nextRun(cron, 0);
+      var _ = nextRun(cron, 0);
       return true;
     } catch (IllegalArgumentException | DateTimeException unsupported) {
       return false;

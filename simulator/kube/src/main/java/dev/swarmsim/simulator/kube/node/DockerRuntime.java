@@ -92,7 +92,7 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
             .get()
             .map(operation)
             .orElseGet(() -> CompletableFuture.failedFuture(new EngineLostException(host.name())));
-    CompletableFuture<?> unused =
+    var _ =
         result.whenComplete((value, failure) -> {
           Throwable cause =
               failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
@@ -180,7 +180,7 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
                             .isPresent())
                 .isPresent();
     if (deferred) {
-      var unused = host.connect(pod, "", infrastructure.nowNanos());
+      var _ = host.connect(pod, "", infrastructure.nowNanos());
       host.network().defer(() -> timers.after(0, start));
     }
     return deferred;
@@ -210,7 +210,7 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
     Container container = own.container();
     boolean alive = container.state().alive();
     if (alive && watched.add(container.id())) {
-      CompletableFuture<?> unused =
+      var _ =
           own.lifecycle()
               .nextEnd()
               .thenRun(() -> {
@@ -388,7 +388,7 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
             return;
           }
           starting.add(id);
-          host.containerIds().computeIfAbsent(uid, unused -> new ArrayList<>()).add(id);
+          host.containerIds().computeIfAbsent(uid, _ -> new ArrayList<>()).add(id);
           host.reportChange();
           call(
               docker -> docker.lifecycle().start(id),
@@ -400,6 +400,11 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
                 done.accept("");
               });
         });
+  }
+
+  @Override
+  public void noteStop(String id, String cause) {
+    host.containers().standalone().of(id).ifPresent(one -> one.lifecycle().noteStop(cause));
   }
 
   @Override

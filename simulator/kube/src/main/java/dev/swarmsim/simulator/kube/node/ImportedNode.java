@@ -109,7 +109,7 @@ public final class ImportedNode {
     for (Tree pod : pods.values()) {
       for (Tree container : Pods.allContainers(pod)) {
         if (hasRun(pod.uid(), container.text("name"))) {
-          var unused =
+          var _ =
               host.containers()
                   .images()
                   .fetch(

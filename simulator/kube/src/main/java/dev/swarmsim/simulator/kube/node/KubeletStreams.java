@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -173,7 +172,7 @@ final class KubeletStreams {
         end(0, "swarmsim does not attach to the control plane; use kubectl logs -f");
       } else {
         printed("", false);
-        CompletableFuture<?> unused =
+        var _ =
             tools
                 .orElseThrow()
                 .exec(host.name(), container, options.texts("command"))
@@ -237,7 +236,7 @@ final class KubeletStreams {
               true,
               "",
               false);
-      CompletableFuture<?> unused =
+      var _ =
           execs
               .create(containerId, plan)
               .thenCompose(id ->
@@ -258,7 +257,7 @@ final class KubeletStreams {
     }
 
     private void sendLog(LogMark sent, boolean first) {
-      Optional<Engine> docker = engine.get().filter(unused -> sessions.containsKey(key()));
+      Optional<Engine> docker = engine.get().filter(_ -> sessions.containsKey(key()));
       List<LogEntry> entries = docker.map(one -> one.logEntries(containerId)).orElse(List.of());
       var text = new StringBuilder();
       for (LogEntry entry : sent.newer(entries)) {

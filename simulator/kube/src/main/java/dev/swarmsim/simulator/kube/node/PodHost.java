@@ -264,6 +264,24 @@ public final class PodHost {
         .flatMap(id -> containers.standalone().of(id).stream());
   }
 
+  /**
+   * Describes why the kubelet has stopped the latest container of a pod that it ended by a probe.
+   */
+  public Optional<String> lastProbeKill(String uid) {
+    Optional<String> latest = Optional.empty();
+    for (StandaloneContainer one : containersOf(uid).toList()) {
+      String name = label(one.container(), ContainerLaunches.CONTAINER_NAME);
+      if (!one.container().state().alive() || one.lifecycle().stopCause().isPresent()) {
+        latest =
+            one.lifecycle()
+                .stopCause()
+                .map(cause ->
+                    "the kubelet has stopped the container %s for a %s".formatted(name, cause));
+      }
+    }
+    return latest;
+  }
+
   /** Returns the kernel's reason, if a pod's container last ended because the machine was full. */
   public Optional<SharedMemory.Kill> lastMemoryKill(String uid, String container) {
     return containersOf(uid)
@@ -373,7 +391,7 @@ public final class PodHost {
 
   /** Removes everything, because the machine is replaced. */
   public void wipe() {
-    var unused = powerOff();
+    var _ = powerOff();
     containers.wipe();
     networks.wipe();
     containerIds.clear();

@@ -443,7 +443,7 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
 
   private void watch(String client, KubeMessage.Watch watch) {
     long id = watch.id();
-    Map<Long, Runnable> open = watches.computeIfAbsent(client, unused -> new TreeMap<>());
+    Map<Long, Runnable> open = watches.computeIfAbsent(client, _ -> new TreeMap<>());
     Runnable end =
         () -> {
           open.remove(id);

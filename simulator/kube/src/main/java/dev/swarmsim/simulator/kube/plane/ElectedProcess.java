@@ -90,7 +90,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
   }
 
   private void campaign() {
-    var unused = new LeaderElection(client, timers, random, process.name(), node, this);
+    var _ = new LeaderElection(client, timers, random, process.name(), node, this);
   }
 
   /** Lets it report to a container, and end with its lease. */
@@ -109,7 +109,7 @@ public final class ElectedProcess implements MessagePort.Receiver, LeaderElectio
     container.ifPresent(Container::elected);
     process.changes().report(WorldPart.MACHINES);
 
-    var unused = new ControllerLoop(client, timers, random, kinds, controllers.get());
+    var _ = new ControllerLoop(client, timers, random, kinds, controllers.get());
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.cluster.ClusterEvents;
 import dev.swarmsim.simulator.cluster.ClusterOption;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
+import dev.swarmsim.simulator.cluster.ListableObjects;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.MachineAccess;
 import dev.swarmsim.simulator.cluster.RaftGroupEvents;
@@ -68,6 +69,7 @@ public final class KubeCluster implements SimCluster {
   private final ClusterSetup setup;
   private final KubeSoftware software;
   private final KubeView view;
+  private Optional<ListableObjects> history = Optional.empty();
 
   KubeCluster(ClusterSetup setup) {
     this.setup = setup;
@@ -112,7 +114,7 @@ public final class KubeCluster implements SimCluster {
               public void started(int group, RaftStart start, MemberId member) {
                 groups
                     .computeIfAbsent(
-                        group, unused -> new RaftGroupEvents(events, KubeView.groupName(group)))
+                        group, _ -> new RaftGroupEvents(events, KubeView.groupName(group)))
                     .started(start, member);
               }
 
@@ -282,6 +284,20 @@ public final class KubeCluster implements SimCluster {
       }
     });
     return existed::contains;
+  }
+
+  @Override
+  public void trackObjects() {
+    if (history.isEmpty()) {
+      var objects = new KubeListableObjects(software);
+      onCommit(objects::committed);
+      history = Optional.of(objects);
+    }
+  }
+
+  @Override
+  public Optional<ListableObjects> listableObjects() {
+    return history;
   }
 
   @Override

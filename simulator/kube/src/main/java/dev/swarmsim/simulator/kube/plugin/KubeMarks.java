@@ -19,20 +19,27 @@ record KubeMarks(CommittedChange change, Consumer<String> marks) {
     if (change.before().isEmpty() || change.after().isEmpty()) {
       return;
     }
-    if (change.kind() == ApiKind.NODE) {
-      Predicate<Tree> silent =
-          node -> Conditions.find(node, "Ready").text("status").equals("Unknown");
-      ifItBecomes(silent, "node-down");
-      ifItBecomes(silent.negate(), "node-returns");
-    } else if (change.kind() == ApiKind.DEPLOYMENT) {
-      ifItBecomes(reason("Progressing", "ProgressDeadlineExceeded"), "update-paused");
-      ifItBecomes(reason("Progressing", "NewReplicaSetAvailable"), "update-completed");
-    } else if (change.kind() == ApiKind.POD) {
-      ifItBecomes(pod -> Conditions.holds(pod, DISRUPTION), "task-rescheduled");
-      ifItBecomes(reason(DISRUPTION, "DeletionByTaintManager"), "eviction");
-      if (restarts(change.after()) > restarts(change.before())) {
-        marks.accept("task-failed");
+    switch (change.kind()) {
+      case NODE -> {
+        Predicate<Tree> silent =
+            node -> Conditions.find(node, "Ready").text("status").equals("Unknown");
+        ifItBecomes(silent, "node-down");
+        ifItBecomes(silent.negate(), "node-returns");
       }
+      case DEPLOYMENT -> {
+        ifItBecomes(reason("Progressing", "ProgressDeadlineExceeded"), "update-paused");
+        if (isUpdate(change.after())) {
+          ifItBecomes(reason("Progressing", "NewReplicaSetAvailable"), "update-completed");
+        }
+      }
+      case POD -> {
+        ifItBecomes(pod -> Conditions.holds(pod, DISRUPTION), "task-rescheduled");
+        ifItBecomes(reason(DISRUPTION, "DeletionByTaintManager"), "eviction");
+        if (restarts(change.after()) > restarts(change.before())) {
+          marks.accept("task-failed");
+        }
+      }
+      default -> {}
     }
   }
 
@@ -41,10 +48,15 @@ record KubeMarks(CommittedChange change, Consumer<String> marks) {
     Tree before = change.before();
     Tree after = change.after();
     return after.number("spec.replicas") > before.number("spec.replicas")
-        && !List.of("", "1").contains(annotation(after, "revision"))
+        && isUpdate(after)
         && (before.isEmpty()
             || annotation(before, "desired-replicas")
                 .equals(annotation(after, "desired-replicas")));
+  }
+
+  /** The first revision is the creation of a deployment. */
+  private static boolean isUpdate(Tree object) {
+    return !List.of("", "1").contains(annotation(object, "revision"));
   }
 
   private static String annotation(Tree set, String name) {

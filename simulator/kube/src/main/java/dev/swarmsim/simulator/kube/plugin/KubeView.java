@@ -113,7 +113,7 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
                     role(name),
                     software.infrastructure().machine(name).up() ? "up" : "down",
                     Stream.concat(
-                            leader.filter(name::equals).map(unused -> KubeNode.ETCD).stream(),
+                            leader.filter(name::equals).map(_ -> KubeNode.ETCD).stream(),
                             software.node(name).leading().stream())
                         .map(program -> program + " leader")
                         .collect(Collectors.joining(", ")))

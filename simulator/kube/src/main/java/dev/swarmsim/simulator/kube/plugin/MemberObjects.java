@@ -19,7 +19,7 @@ final class MemberObjects {
   MemberObjects(EtcdMember member) {
     for (StoreChange entry : member.store().entries()) {
       String plural = entry.key().substring(0, entry.key().indexOf('/'));
-      objects.computeIfAbsent(plural, unused -> new ArrayList<>()).add(entry.value());
+      objects.computeIfAbsent(plural, _ -> new ArrayList<>()).add(entry.value());
     }
   }
 

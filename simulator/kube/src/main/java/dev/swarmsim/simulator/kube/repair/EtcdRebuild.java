@@ -189,7 +189,7 @@ final class EtcdRebuild {
         // No kubelet has run it, and the copy keeps it.
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private String etcdctl() {

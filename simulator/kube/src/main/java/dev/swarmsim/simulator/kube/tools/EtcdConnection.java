@@ -151,8 +151,7 @@ record EtcdConnection(
             .filter(one -> one == asked || run.cluster().connected(asked.machine(), one.machine()));
     if (leader.isEmpty()) {
       if (run.nowNanos() < endNanos) {
-        CompletableFuture<?> unused =
-            run.sleep(POLL_NANOS).thenRun(() -> promote(asked, peer, endNanos, result));
+        var _ = run.sleep(POLL_NANOS).thenRun(() -> promote(asked, peer, endNanos, result));
       }
       return;
     }
@@ -202,7 +201,7 @@ record EtcdConnection(
       BiConsumer<EtcdMember, CompletableFuture<EtcdMember>> exchange) {
     var response = new CompletableFuture<EtcdMember>();
     run.cluster().events().publish(PlaneListener::visited);
-    CompletableFuture<?> unused =
+    var _ =
         run.sleep(timeoutNanos)
             .thenRun(() -> {
               handshakeError.ifPresent(this::reportHandshake);
@@ -238,7 +237,7 @@ record EtcdConnection(
       BiConsumer<EtcdMember, CompletableFuture<EtcdMember>> exchange,
       CompletableFuture<EtcdMember> response,
       long afterNanos) {
-    CompletableFuture<?> unused =
+    var _ =
         run.sleep(afterNanos)
             .thenRun(() -> {
               if (!response.isDone()) {

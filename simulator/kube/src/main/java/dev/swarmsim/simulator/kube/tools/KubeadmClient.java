@@ -51,8 +51,7 @@ record KubeadmClient(ToolRun run, List<String> servers) {
     }
     var response = new CompletableFuture<ApiResult>();
     server.get().serve(api -> api.handle(request, response::complete));
-    CompletableFuture<?> unused =
-        run.sleep(REQUEST_NANOS).thenRun(() -> response.complete(ApiServer.timeout()));
+    var _ = run.sleep(REQUEST_NANOS).thenRun(() -> response.complete(ApiServer.timeout()));
     // The response is given on the server's process, so kubeadm continues in an event of its own.
     return response
         .thenCompose(result -> run.sleep(Times.MILLISECOND))

@@ -106,7 +106,7 @@ final class KubeadmReset {
             node.programs(),
             () -> {
               node.unconfiguredService().ifPresent(UnconfiguredService::stop);
-              var unused = node.host().powerOff();
+              var _ = node.host().powerOff();
               run.etcd().find(run.machine()).ifPresent(uninstall);
               run.cluster().assign(run.machine(), KubeNode.Role.NONE);
             });

@@ -89,7 +89,7 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
   }
 
   private void follow(long printed) {
-    CompletableFuture<?> unused =
+    var _ =
         call.sleep(Times.SECOND / 2)
             .thenRun(() -> {
               List<ProgramLog.Line> lines =

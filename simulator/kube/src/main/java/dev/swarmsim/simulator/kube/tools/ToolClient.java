@@ -67,7 +67,7 @@ public record ToolClient(String name, KubeSoftware cluster)
     var run = new ToolRun(cluster, machine, line, site);
     notes.forEach(run::note);
     noteOnUnused(line, run.checksCredentials()).ifPresent(run::note);
-    CompletableFuture<?> unused =
+    var _ =
         ToolRun.done()
             .thenCompose(none -> line.command().action().apply(run))
             .whenComplete((value, failure) -> end(run, failure));

@@ -115,7 +115,7 @@ final class ToolRun {
 
   private <T> void retryUntil(
       long endNanos, Supplier<CompletableFuture<T>> attempt, CompletableFuture<T> outcome) {
-    CompletableFuture<?> unused =
+    var _ =
         done()
             .thenCompose(none -> attempt.get())
             .whenComplete((value, failure) -> {
@@ -125,7 +125,7 @@ final class ToolRun {
                   || !(ToolException.cause(failure) instanceof ToolException)) {
                 outcome.completeExceptionally(ToolException.cause(failure));
               } else {
-                CompletableFuture<?> unusedNext =
+                var _ =
                     sleep(Times.SECOND / 2).thenRun(() -> retryUntil(endNanos, attempt, outcome));
               }
             });

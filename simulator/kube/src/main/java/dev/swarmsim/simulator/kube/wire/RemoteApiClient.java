@@ -205,7 +205,7 @@ public final class RemoteApiClient implements ApiClient {
    */
   @Override
   public void whenUsed(ApiKind kind, Runnable task) {
-    untilUsed.computeIfAbsent(kind, unused -> new ArrayList<>()).add(task);
+    untilUsed.computeIfAbsent(kind, _ -> new ArrayList<>()).add(task);
   }
 
   /** Handles a message from a server. */

@@ -448,7 +448,7 @@ class ImportedCopyTest {
                       0)));
       case "pause" -> {
         var pod = KubeCluster.of(stage.cluster()).software().pods(WEB_ON_W1).getFirst();
-        var unused =
+        var _ =
             stage
                 .engine("w1")
                 .orElseThrow()

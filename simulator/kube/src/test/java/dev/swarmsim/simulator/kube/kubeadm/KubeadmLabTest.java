@@ -118,7 +118,7 @@ class KubeadmLabTest {
   private static Map<String, List<String>> facts(List<Command> commands) {
     var all = new LinkedHashMap<String, List<String>>();
     for (Command command : commands) {
-      List<String> known = all.computeIfAbsent(key(command), unused -> new ArrayList<>());
+      List<String> known = all.computeIfAbsent(key(command), _ -> new ArrayList<>());
       String facts = LabFacts.of(command.exitCode, command.output);
       if (known.isEmpty() || !known.getLast().equals(facts)) {
         known.add(facts);

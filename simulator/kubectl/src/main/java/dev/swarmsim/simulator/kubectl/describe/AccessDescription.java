@@ -55,7 +55,7 @@ final class AccessDescription {
     var rows = new LinkedHashMap<Target, List<String>>();
     for (Tree rule : text.object().trees("rules")) {
       for (Target target : targets(rule)) {
-        List<String> verbs = rows.computeIfAbsent(target, unused -> new ArrayList<>());
+        List<String> verbs = rows.computeIfAbsent(target, _ -> new ArrayList<>());
         rule.texts("verbs").stream().filter(verb -> !verbs.contains(verb)).forEach(verbs::add);
       }
     }

@@ -114,7 +114,7 @@ public final class LessonRehearsal {
     }
     for (ScriptStep step : lesson.steps()) {
       step.conditions()
-          .flatMap(that -> services.describeMissing(that).stream())
+          .flatMap(that -> services.missingIn(that).map(why -> that.text() + ": " + why).stream())
           .forEach(missing ->
               problems.putIfAbsent(step.line(), new LessonProblem(step.line(), missing)));
     }

@@ -56,7 +56,7 @@ public final class DatagramInjector {
   }
 
   private List<Double> probabilities(LinkFault.How how, LinkId link) {
-    return probabilities.computeIfAbsent(new Garbled(how, link), unused -> new ArrayList<>());
+    return probabilities.computeIfAbsent(new Garbled(how, link), _ -> new ArrayList<>());
   }
 
   private void set(LinkFault.How how, LinkId link) {

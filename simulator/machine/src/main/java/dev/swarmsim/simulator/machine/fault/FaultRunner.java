@@ -246,7 +246,7 @@ public final class FaultRunner {
             value,
             usual,
             (names, now) -> {
-              var unused = set.apply(names, now);
+              var _ = set.apply(names, now);
             }));
   }
 

@@ -79,7 +79,7 @@ final class LinkStates {
   int cut(String fault, LinkSet links) {
     LinkSet newly = none().addAll(links);
     cutByFault.values().forEach(newly::removeAll);
-    cutByFault.computeIfAbsent(fault, unused -> none()).addAll(links);
+    cutByFault.computeIfAbsent(fault, _ -> none()).addAll(links);
     cutLinks = null;
     outages.add(new Outage(infrastructure.nowNanos(), newly));
     inUse(newly).forEach(link -> infrastructure.network().block(link.from(), link.to()));
@@ -139,7 +139,7 @@ final class LinkStates {
 
   /** Ends a fault on one link. */
   void heal(String fault, LinkId link) {
-    var unused = heal(fault::equals, none().add(link));
+    var _ = heal(fault::equals, none().add(link));
   }
 
   private int heal(Predicate<String> ends, LinkSet within) {

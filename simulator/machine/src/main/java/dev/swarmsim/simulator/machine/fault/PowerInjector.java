@@ -125,7 +125,7 @@ public final class PowerInjector {
       injection.add(effect);
       var stop = new Stop();
       stops.put(name, stop);
-      var unused =
+      var _ =
           node.stopContainers()
               .thenRun(() -> infrastructure.queue().after(0, () -> finish(name, stop, powerOff)));
     }

@@ -204,7 +204,7 @@ public final class RaftHost implements EffectPump.Handler {
   public void perform(Effect effect) {
     application.perform(effect);
     if (effect instanceof Effect.Apply) {
-      var unused = passes(NodeFault.Point.AFTER_APPLY);
+      var _ = passes(NodeFault.Point.AFTER_APPLY);
     }
   }
 

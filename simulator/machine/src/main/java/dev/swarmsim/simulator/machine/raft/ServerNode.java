@@ -127,7 +127,7 @@ public final class ServerNode implements NodeSoftware {
   public void restartFailed() {
     if (hasFailed()) {
       SimProcess same = process;
-      var unused = closed.thenRun(() -> same.run(this::open));
+      var _ = closed.thenRun(() -> same.run(this::open));
     }
   }
 

@@ -207,7 +207,7 @@ public record ManifestCheck(
       return List.of();
     }
     var warnings = new LinkedHashSet<String>();
-    var unused = GatedFields.dropped(kind.get(), object, Tree.EMPTY, warnings::add);
+    var _ = GatedFields.dropped(kind.get(), object, Tree.EMPTY, warnings::add);
     return warnings.stream().map(text -> "In " + origin.get() + ", " + text + ".").toList();
   }
 

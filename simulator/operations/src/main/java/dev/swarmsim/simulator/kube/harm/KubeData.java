@@ -91,7 +91,7 @@ public record KubeData(KubeState state, UserAssumptions assumptions) {
     seen.retainAll(compare(workload, pods, changed));
     // What any replacement would lose is not due to the change.
     seen.removeAll(compare(workload, asBefore, replicas(workload, asBefore)));
-    return seen;
+    return List.copyOf(seen);
   }
 
   private boolean hasBoundClaims(Tree pod) {

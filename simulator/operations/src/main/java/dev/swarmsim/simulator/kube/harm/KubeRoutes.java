@@ -252,7 +252,7 @@ public final class KubeRoutes {
         nodes.add(node.name());
       }
     }
-    return nodes;
+    return List.copyOf(nodes);
   }
 
   private static List<Harm.Reason> dead(Stream<Path> paths) {

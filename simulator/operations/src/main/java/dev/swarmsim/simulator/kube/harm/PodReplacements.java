@@ -110,7 +110,7 @@ public final class PodReplacements {
           workload.isJob()
               ? -(limited ? counts.merge(workload.namespace(), 1, Integer::sum) : 1)
               : (chosen.size() <= MAX_TURNS ? turns.size() : 0);
-      turns.computeIfAbsent(turn, unused -> new TreeMap<>()).put(workload, pod);
+      turns.computeIfAbsent(turn, _ -> new TreeMap<>()).put(workload, pod);
     });
     turns.forEach((turn, some) -> {
       if (turn < 0) {

@@ -62,9 +62,7 @@ public final class RouteWatch {
           .objects()
           .find(ApiKind.SERVICE, object.namespace(), name)
           .ifPresent(old ->
-              gauges
-                  .computeIfAbsent(old.key(), unused -> new Gauge(old))
-                  .sample(change.timeNanos()));
+              gauges.computeIfAbsent(old.key(), _ -> new Gauge(old)).sample(change.timeNanos()));
     }
   }
 

@@ -61,7 +61,7 @@ public final class KubeState implements NodeInventory<Tree> {
     }
     for (Tree pod : objects.all(ApiKind.POD)) {
       if (!Pods.isFinished(pod) && !KubeWorkload.isMirror(pod)) {
-        pods.computeIfAbsent(workload(pod), unused -> new ArrayList<>()).add(pod);
+        pods.computeIfAbsent(workload(pod), _ -> new ArrayList<>()).add(pod);
         if (probe.serves(pod)) {
           serving.put(pod.uid(), pod);
         }

@@ -65,7 +65,7 @@ public final class UnreadKinds {
     return doubts
         .computeIfAbsent(
             kind,
-            unused -> {
+            _ -> {
               ClusterFile known = file.orElseThrow();
               String doubt =
                   "the "

@@ -106,7 +106,7 @@ final class Rescheduling {
         SyncPlan.Step step = plan.steps().get(i);
         if (step.request().kind() == ApiKind.POD) {
           idle = apply(step.request()) ? 0 : idle;
-          var unused = step.ended(ApiResult.ok(step.request().tree()));
+          var _ = step.ended(ApiResult.ok(step.request().tree()));
         }
       }
     }

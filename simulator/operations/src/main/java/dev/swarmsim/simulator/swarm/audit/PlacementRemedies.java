@@ -109,14 +109,14 @@ final class PlacementRemedies {
         remedy -> remedy.provided(sentences(remedy.condition(), binds, volumeCondition(service))));
     // Tasks that run stay where they are, unless they are restarted.
     if (swarm.state().running(service).size() < 2) {
-      return remedies;
+      return List.copyOf(remedies);
     }
     Remedy spread = spread(swarm, service).getFirst();
     remedies.replaceAll(remedy -> {
       String source = joined(", and ", remedy.source(), spread.source());
       return remedy.then(spread).provided(remedy.condition()).inSource(ofStack(service, source));
     });
-    return remedies;
+    return List.copyOf(remedies);
   }
 
   /** Gives the label of a constraint to one more node, in another zone if possible. */

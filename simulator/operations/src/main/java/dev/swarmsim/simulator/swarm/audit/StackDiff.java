@@ -41,7 +41,7 @@ final class StackDiff {
     Mapping at(String... path) {
       Mapping inner = this;
       for (String key : path) {
-        inner = inner.keys.computeIfAbsent(key, unused -> new Mapping());
+        inner = inner.keys.computeIfAbsent(key, _ -> new Mapping());
       }
       return inner;
     }
@@ -78,7 +78,7 @@ final class StackDiff {
       } else if (words.subList(0, 2).equals(List.of("service", "update"))) {
         names.add(words.getLast());
         for (int i = 2; i + 2 < words.size(); i += 2) {
-          options.computeIfAbsent(words.get(i), unused -> new ArrayList<>()).add(words.get(i + 1));
+          options.computeIfAbsent(words.get(i), _ -> new ArrayList<>()).add(words.get(i + 1));
         }
       }
     }
@@ -96,7 +96,7 @@ final class StackDiff {
     lines.addAll(steps("before", remedy, words -> words.getFirst().equals("node")));
     diff.root.write("", lines);
     lines.addAll(steps("after", remedy, words -> words.size() == 4 && words.contains("--force")));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static List<String> steps(String when, Remedy remedy, Predicate<List<String>> which) {

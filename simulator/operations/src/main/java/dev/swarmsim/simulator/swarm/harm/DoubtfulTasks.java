@@ -57,7 +57,7 @@ public record DoubtfulTasks(SwarmState before, SwarmState after) {
                 "%s on %s, which no task has tried there".formatted(need.get(), node)));
       }
     }
-    return seen;
+    return List.copyOf(seen);
   }
 
   /**

@@ -45,9 +45,9 @@ final class ServiceLinks {
     this.services = ServiceView.allOf(state);
     for (ServiceView view : services.values()) {
       view.hostNames()
-          .forEach(name -> byHostName.computeIfAbsent(name, unused -> new ArrayList<>()).add(view));
+          .forEach(name -> byHostName.computeIfAbsent(name, _ -> new ArrayList<>()).add(view));
       view.networks()
-          .forEach(name -> byNetwork.computeIfAbsent(name, unused -> new ArrayList<>()).add(view));
+          .forEach(name -> byNetwork.computeIfAbsent(name, _ -> new ArrayList<>()).add(view));
       for (PortConfig port : view.service().getEndpoint().getPortsList()) {
         // Each task gets another port of its host if none is given.
         if (port.getPublishedPort() != 0) {
@@ -91,7 +91,7 @@ final class ServiceLinks {
   }
 
   List<Call> calls(ServiceView client) {
-    return callsByClient.computeIfAbsent(client.name(), unused -> readCalls(client));
+    return callsByClient.computeIfAbsent(client.name(), _ -> readCalls(client));
   }
 
   private static List<Call> readCalls(ServiceView client) {

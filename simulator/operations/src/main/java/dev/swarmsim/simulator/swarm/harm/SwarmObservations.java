@@ -93,7 +93,7 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
                 .isEmpty();
     var seen = new ArrayList<>(tasks.afterReboot(impact, level, rebootedIds));
     seen.addAll(tasks.onUntriedNodes(service, impact.started(), level, node -> isRetried));
-    return seen;
+    return List.copyOf(seen);
   }
 
   /**

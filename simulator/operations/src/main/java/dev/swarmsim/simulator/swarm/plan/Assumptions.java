@@ -116,7 +116,7 @@ final class Assumptions {
               + Prose.list(secrets)
               + " is unchanged; otherwise docker rejects the deployment");
     }
-    return assumptions;
+    return List.copyOf(assumptions);
   }
 
   /**

@@ -88,7 +88,7 @@ final class RestartLoops {
   }
 
   private void exited(Task task, long nowNanos) {
-    History history = histories.computeIfAbsent(Slot.of(task), unused -> new History());
+    History history = histories.computeIfAbsent(Slot.of(task), _ -> new History());
     history.exits++;
     history.failed = task.getStatus().getState() == TaskState.FAILED;
 

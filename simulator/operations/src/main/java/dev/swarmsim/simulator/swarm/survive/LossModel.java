@@ -172,7 +172,7 @@ public final class LossModel {
                       : Shortfalls.NO_QUORUM));
       List<Task> started = startedByService.getOrDefault(serviceId, List.of());
       var data = new SwarmData(state);
-      if (hasDataByService.computeIfAbsent(serviceId, unused -> data.mayHaveData(service))) {
+      if (hasDataByService.computeIfAbsent(serviceId, _ -> data.mayHaveData(service))) {
         List<Task> stopped = ran.stream().filter(task -> replaced.contains(task.getId())).toList();
         seen.addAll(data.replaced(service, stopped, started));
       }
@@ -293,7 +293,7 @@ public final class LossModel {
         unplacedByService.put(serviceId, outcome.unplaced().getFirst());
       }
     });
-    return misplaced;
+    return List.copyOf(misplaced);
   }
 
   /** Counts a restart of the task's slot, and returns whether the restart policy allows it. */

@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
-import dev.swarmsim.simulator.scenario.Expectations.During;
-import dev.swarmsim.simulator.scenario.Expectations.Eventually;
-import dev.swarmsim.simulator.scenario.Expectations.Moment;
 import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ReplayPlan;
 import dev.swarmsim.simulator.scenario.SeenEffect;
 import dev.swarmsim.simulator.scenario.SeenEvent;
+import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
@@ -17,7 +17,9 @@ import dev.swarmsim.simulator.scenario.yaml.input.Section;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,22 +52,23 @@ final class ExpectReader {
   private final List<String> doubts = new ArrayList<>();
   private final List<String> knownChecks;
   private final Optional<Vocabulary> vocabulary;
-  private final Map<String, Optional<Long>> stepTimes;
+  private final StepsReader steps;
+  private final List<StatedClaim> stated = new ArrayList<>();
 
   /**
    * @param vocabulary the names that conditions may use; if empty, conditions are skipped
-   * @param stepTimes the time that each id stands for; empty if the step has no valid one
+   * @param steps must have read the steps
    */
   ExpectReader(
       List<String> knownChecks,
       Optional<Vocabulary> vocabulary,
-      Map<String, Optional<Long>> stepTimes,
+      StepsReader steps,
       Problems problems) {
     this.problems = problems;
     this.scalars = new Scalars(problems);
     this.knownChecks = knownChecks;
     this.vocabulary = vocabulary;
-    this.stepTimes = stepTimes;
+    this.steps = steps;
   }
 
   Expectations expectations(Node node) {
@@ -74,32 +77,15 @@ final class ExpectReader {
       return Expectations.none();
     }
     var checks = new ArrayList<NamedCheck>();
-    var always = new ArrayList<During>();
     for (Node item : items(section.get(), "always")) {
       if (item instanceof ScalarNode) {
         check(item).map(name -> new NamedCheck(name, line(item))).ifPresent(checks::add);
       } else {
-        during(item, "always").ifPresent(always::add);
+        addClaim(item, Claim.Form.ALWAYS);
       }
     }
-    var never = new ArrayList<During>();
-    items(section.get(), "never").forEach(n -> during(n, "never").ifPresent(never::add));
-    var at = new ArrayList<Moment>();
-    items(section.get(), "at").forEach(n -> moment(n).ifPresent(at::add));
-    var eventually = new ArrayList<Eventually>();
-    for (Node item : items(section.get(), "eventually")) {
-      Section.of(item, "eventually", List.of("after", "within", "that"), problems)
-          .flatMap(this::eventually)
-          .ifPresent(eventually::add);
-    }
-    for (Node item : items(section.get(), "settles")) {
-      Optional<Section> keys =
-          Section.of(item, "settles", List.of("after", "within", "to", "that"), problems);
-      Optional<Eventually> wait = keys.flatMap(this::eventually);
-      if (wait.isPresent()) {
-        eventually.add(wait.get());
-        always.add(afterDeadline(wait.get(), keys.orElseThrow()));
-      }
+    for (Claim.Form form : EnumSet.range(Claim.Form.NEVER, Claim.Form.SETTLES)) {
+      items(section.get(), key(form)).forEach(item -> addClaim(item, form));
     }
     items(section.get(), "seen")
         .forEach(n -> Section.of(n, "seen", SEEN_KEYS, problems).ifPresent(this::addSeen));
@@ -108,7 +94,13 @@ final class ExpectReader {
     items(section.get(), "sometimes").forEach(n -> sometimes(n).ifPresent(sometimes::add));
     Optional<Expectations.History> history =
         section.get().get("history").flatMap(new HistoryReader(problems)::history);
-    return new Expectations(checks, always, never, at, eventually, sometimes, history);
+    return new Expectations(checks, List.of(), List.of(), List.of(), List.of(), sometimes, history)
+        .withClaims(stated.stream().map(StatedClaim::claim).toList());
+  }
+
+  /** Returns the claims that {@link #expectations} has read. */
+  List<StatedClaim> stated() {
+    return stated;
   }
 
   /** Returns the entries under {@code seen} that {@link #expectations} has read. */
@@ -270,52 +262,64 @@ final class ExpectReader {
     return name;
   }
 
-  private Optional<During> during(Node node, String what) {
-    return Section.of(node, what, List.of("that", "from", "to"), problems)
-        .flatMap(section -> {
-          long from = section.get("from").flatMap(n -> moment(n, "from")).orElse(0L);
-          long to = section.get("to").flatMap(n -> moment(n, "to")).orElse(Long.MAX_VALUE);
-          if (to < from) {
-            problems.add(section.get("to").orElseThrow(), "the span ends before it begins");
-          }
-          return that(section).map(that -> new During(from, to, that, section.line()));
-        });
+  private static String key(Claim.Form form) {
+    return form.name().toLowerCase(Locale.ROOT);
   }
 
-  private Optional<Moment> moment(Node node) {
-    return Section.of(node, "at", List.of("time", "that"), problems)
-        .flatMap(section -> {
-          Optional<Long> time =
-              section.need("time", EXPECTATION, problems).flatMap(n -> moment(n, "time"));
-          Optional<Condition> that = that(section);
-          return time.isPresent() && that.isPresent()
-              ? Optional.of(new Moment(time.get(), that.get(), section.line()))
-              : Optional.empty();
-        });
+  private void addClaim(Node node, Claim.Form form) {
+    List<String> keys =
+        switch (form) {
+          case ALWAYS, NEVER -> List.of("from", "to", "that", Provisos.KEY);
+          case AT -> List.of("time", "that", Provisos.KEY);
+          case EVENTUALLY -> List.of("after", "within", "that", Provisos.KEY);
+          case SETTLES -> List.of("after", "within", "to", "that", Provisos.KEY);
+        };
+    Section.of(node, key(form), keys, problems).ifPresent(entry -> addClaim(entry, form, keys));
   }
 
-  private Optional<Eventually> eventually(Section section) {
-    long after = section.get("after").flatMap(n -> moment(n, "after")).orElse(0L);
-    Optional<Long> within =
-        section
-            .need("within", EXPECTATION, problems)
-            .flatMap(n -> scalars.positiveDuration(n, "within"));
-    Optional<Condition> that = that(section);
-    return within.isPresent() && that.isPresent()
-        ? Optional.of(new Eventually(after, within.get(), that.get(), section.line()))
-        : Optional.empty();
-  }
-
-  private During afterDeadline(Eventually wait, Section section) {
-    long deadline = wait.afterNanos() + wait.withinNanos();
-    long to = section.get("to").flatMap(n -> moment(n, "to")).orElse(Long.MAX_VALUE);
-    if (to < deadline) {
-      problems.add(
-          section.get("to").orElseThrow(),
-          "to is a time since the start, and must not be before the deadline at "
-              + Durations.format(deadline));
+  /** The first of the keys is that of its start. */
+  private void addClaim(Section entry, Claim.Form form, List<String> keys) {
+    String startKey = keys.getFirst();
+    Optional<Node> start =
+        form == Claim.Form.AT ? entry.need(startKey, EXPECTATION, problems) : entry.get(startKey);
+    long from = start.flatMap(n -> moment(n, startKey)).orElse(0L);
+    long deadline = from + (keys.contains("within") ? within(entry) : 0);
+    long to = keys.contains("to") ? spanEnd(entry, form, deadline) : deadline;
+    Optional<Condition> that = that(entry);
+    if (that.isPresent()) {
+      stated.add(
+          new StatedClaim(
+              new Claim(form, from, deadline, to, that.get(), entry.line()),
+              waitingStep(start),
+              waitingStep(entry.get("to")),
+              scalars.isSet(entry, Provisos.KEY)));
     }
-    return new During(deadline, to, wait.that(), wait.line());
+  }
+
+  private long within(Section entry) {
+    return entry
+        .need("within", EXPECTATION, problems)
+        .flatMap(n -> scalars.positiveDuration(n, "within"))
+        .orElse(0L);
+  }
+
+  private long spanEnd(Section entry, Claim.Form form, long deadline) {
+    long to = entry.get("to").flatMap(n -> moment(n, "to")).orElse(Long.MAX_VALUE);
+    if (to < deadline && waitingStep(entry.get("to")).isEmpty()) {
+      problems.add(
+          entry.get("to").orElseThrow(),
+          form == Claim.Form.SETTLES
+              ? "to is a time since the start, and must not be before the deadline at "
+                  + Durations.format(deadline)
+              : "the span ends before it begins");
+    }
+    return Math.max(to, deadline);
+  }
+
+  private Optional<String> waitingStep(Optional<Node> time) {
+    return time.orElse(null) instanceof ScalarNode id && steps.waiting().contains(id.getValue())
+        ? Optional.of(id.getValue())
+        : Optional.empty();
   }
 
   /** Reads a time since the start, or the id of a step. */
@@ -325,6 +329,7 @@ final class ExpectReader {
       return Optional.empty();
     }
     if (Character.isLetter(text.get().charAt(0))) {
+      Map<String, Optional<Long>> stepTimes = steps.times();
       if (!stepTimes.containsKey(text.get())) {
         problems.unknown(
             node,

@@ -109,7 +109,7 @@ final class FaultReader {
   void checkServices(Vocabulary vocabulary) {
     services.forEach((node, service) -> {
       try {
-        var unused = vocabulary.service(service);
+        var _ = vocabulary.service(service);
       } catch (TextException error) {
         problems.add(node, error);
       }

@@ -120,7 +120,7 @@ final class HostSetupReader {
         plugins.add(new InstalledPlugin(kind, name));
       }
     }
-    return plugins;
+    return List.copyOf(plugins);
   }
 
   private List<String> pluginNames(Node node) {

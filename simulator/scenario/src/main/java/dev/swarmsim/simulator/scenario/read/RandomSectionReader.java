@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.scenario.LivenessPlan;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Problem;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.Range;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -19,8 +20,10 @@ import dev.swarmsim.simulator.text.Suggestions;
 import dev.swarmsim.simulator.text.TextException;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -33,7 +36,17 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 final class RandomSectionReader {
   private static final long MAX_DRAWN = 10_000;
   private static final List<String> KEYS =
-      List.of("pick", "from", "during", "for", "budget", "operations", "commands", "vary");
+      List.of(
+          "pick",
+          "from",
+          "during",
+          "for",
+          "budget",
+          "operations",
+          "commands",
+          "vary",
+          Provisos.KEY);
+
   private static final int TRIES = 12;
 
   /** Enough to draw a value that one seed in twenty gets, which would otherwise fail that run. */
@@ -43,6 +56,7 @@ final class RandomSectionReader {
   private final ScenarioParser steps;
 
   private final Problems problems;
+  private final Set<String> optional = new HashSet<>();
   private final Scalars scalars;
   private final TemplateReader templates;
 
@@ -77,7 +91,19 @@ final class RandomSectionReader {
         .flatMap(section -> plan(section, key));
   }
 
+  /** Returns the sections read so far that may go untested. */
+  Set<String> optional() {
+    return optional;
+  }
+
+  private void noteOptional(Section section, String name) {
+    if (scalars.isSet(section, Provisos.KEY)) {
+      optional.add(name);
+    }
+  }
+
   private Optional<SwarmPlan> plan(Section section, String key) {
+    noteOptional(section, Provisos.RANDOM);
     List<SwarmPlan.Kind> from =
         section.need("from", key, problems).map(this::faults).orElse(List.of());
     Optional<Range> during =
@@ -321,8 +347,10 @@ final class RandomSectionReader {
   }
 
   Optional<LivenessPlan> liveness(Node node) {
-    return Section.of(node, "liveness", List.of("heal", "core", "converge-within"), problems)
+    return Section.of(
+            node, "liveness", List.of("heal", "core", "converge-within", Provisos.KEY), problems)
         .flatMap(section -> {
+          noteOptional(section, Provisos.LIVENESS);
           Optional<Long> heal =
               section
                   .need("heal", "liveness", problems)

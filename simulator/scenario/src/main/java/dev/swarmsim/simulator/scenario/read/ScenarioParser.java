@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.scenario.LivenessPlan;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -265,7 +266,7 @@ public final class ScenarioParser {
     ClusterLayout plan = cluster.plan().orElse(ClusterLayout.of(group(1), group(0), group(0)));
     var expectReader =
         new ExpectReader(
-            dialects.of(plan.orchestrator()).checks(), vocabulary, stepsReader.times(), problems);
+            dialects.of(plan.orchestrator()).checks(), vocabulary, stepsReader, problems);
     Expectations expect =
         top.get("expect").map(expectReader::expectations).orElse(Expectations.none());
     var settings = new SettingsReader(problems);
@@ -301,6 +302,12 @@ public final class ScenarioParser {
             .liveness(liveness)
             .limits(limits(top, problems))
             .expect(expect)
+            .provisos(
+                new Provisos(
+                    expectReader.stated(),
+                    stepsReader.optional(),
+                    swarmReader.optional(),
+                    Provisos.End.BY_TIME))
             .seen(expectReader.seen())
             .replay(expectReader.replay(top))
             .verdict(
@@ -312,7 +319,7 @@ public final class ScenarioParser {
         .map(node -> new DocumentValue(node, "the exercise", actions, problems))
         .flatMap(section -> new ExerciseReader(scenario, problems).read(top, section))
         .map(scenario::with)
-        .orElseGet(() -> scenario.but().endsNanos(ends(top, scenario, problems)).build());
+        .orElseGet(() -> withEnd(top, scenario, problems));
   }
 
   private static Optional<SeedRange> seeds(Node node, Problems problems) {
@@ -386,8 +393,8 @@ public final class ScenarioParser {
     }
   }
 
-  /** Reads {@code ends:}, or returns the default end. */
-  private static long ends(Section top, ScenarioSpec scenario, Problems problems) {
+  /** Reads {@code ends:}, or sets the default end. */
+  private static ScenarioSpec withEnd(Section top, ScenarioSpec scenario, Problems problems) {
     long last = scenario.lastMentionedNanos();
     Optional<Long> ends =
         top.get("ends").flatMap(n -> new Scalars(problems).positiveDuration(n, "ends"));
@@ -397,7 +404,16 @@ public final class ScenarioParser {
           "the scenario ends before its last step or expectation, which is at "
               + Durations.format(last));
     }
-    return ends.orElse(scenario.standardEndNanos());
+    long standard = scenario.standardEndNanos();
+    return scenario
+        .but()
+        .endsNanos(ends.orElse(standard))
+        .provisos(
+            scenario
+                .provisos()
+                .with(
+                    ends.equals(Optional.of(standard)) ? Provisos.End.FIXED : Provisos.End.BY_TIME))
+        .build();
   }
 
   /**

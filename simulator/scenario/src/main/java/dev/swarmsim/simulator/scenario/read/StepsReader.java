@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.scenario.read;
 
 import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Trigger;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
@@ -8,10 +9,12 @@ import dev.swarmsim.simulator.scenario.yaml.input.Scalars;
 import dev.swarmsim.simulator.scenario.yaml.input.Section;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -22,7 +25,8 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 /** Reads {@code steps:}, which must be in time order and have one action each. */
 final class StepsReader {
   private static final Pattern ID = Pattern.compile("[a-z][a-z0-9-]{0,62}");
-  private static final List<String> COMMON_KEYS = List.of("at", "when", "id", "for", "may-fail");
+  private static final List<String> COMMON_KEYS =
+      List.of("at", "when", "id", "for", "may-fail", Provisos.KEY);
 
   private final Problems problems;
   private final Scalars scalars;
@@ -32,6 +36,8 @@ final class StepsReader {
   private final Map<String, Integer> ids = new TreeMap<>();
   private final Map<String, ScenarioCatalogue.ActionEntry> known = new LinkedHashMap<>();
   private final Map<String, Optional<Long>> times = new TreeMap<>();
+  private final Set<String> waiting = new HashSet<>();
+  private final Set<Provisos.StepPlace> optional = new HashSet<>();
   private long lastNanos;
 
   StepsReader(StepActionReader actions, Problems problems) {
@@ -54,6 +60,16 @@ final class StepsReader {
     return times;
   }
 
+  /** Returns the ids of the steps with {@code when}. */
+  Set<String> waiting() {
+    return waiting;
+  }
+
+  /** Returns the steps that may go untested. */
+  Set<Provisos.StepPlace> optional() {
+    return optional;
+  }
+
   /**
    * Reads a step that must not have a time.
    *
@@ -64,6 +80,7 @@ final class StepsReader {
         .ifPresent(step -> {
           rejectKey(step, "at", why);
           rejectKey(step, "when", why);
+          rejectKey(step, Provisos.KEY, "only a step of a scenario may go untested");
           step(step, Optional.of(0L), Optional.empty());
           actions.rememberOutput(step);
         });
@@ -90,6 +107,7 @@ final class StepsReader {
   private void step(Section step, Optional<Long> at, Optional<Trigger> when) {
     Optional<String> id = step.get("id").flatMap(this::id);
     id.ifPresent(name -> times.put(name, at));
+    id.filter(name -> step.has("when")).ifPresent(waiting::add);
     Optional<Long> lasts = step.get("for").flatMap(n -> scalars.positiveDuration(n, "for"));
     Optional<ScenarioCatalogue.ActionEntry> entry = actionName(step).map(known::get);
     if (entry.isEmpty()) {
@@ -110,10 +128,13 @@ final class StepsReader {
             action.get(),
             mayLast ? lasts : Optional.empty(),
             step.line(),
-            Scalars.or(step, "may-fail", false, n -> scalars.flag(n, "may-fail")),
+            scalars.isSet(step, "may-fail"),
             when);
     actions.faults().remember(read);
     steps.add(read);
+    if (scalars.isSet(step, Provisos.KEY)) {
+      optional.add(Provisos.StepPlace.of(read));
+    }
   }
 
   private void checkOrder(Section step, long nanos) {
@@ -174,7 +195,7 @@ final class StepsReader {
 
   private void checkKeys(Section step, ScenarioCatalogue.ActionEntry entry) {
     String action = entry.name();
-    var allowed = new ArrayList<>(List.of("at", "when", "id", "may-fail"));
+    var allowed = new ArrayList<>(List.of("at", "when", "id", "may-fail", Provisos.KEY));
     allowed.addAll(entry.options());
     for (String key : step.keys()) {
       if (allowed.contains(key) || key.equals(action)) {

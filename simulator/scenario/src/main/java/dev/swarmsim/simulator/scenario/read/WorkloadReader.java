@@ -105,7 +105,7 @@ final class WorkloadReader {
     if (operations.isEmpty() && problems.none()) {
       problems.add(node.get(), "ops needs at least one operation");
     }
-    return operations;
+    return List.copyOf(operations);
   }
 
   /** Reads a rate such as {@code 50/s} or {@code 0.5/s}. */

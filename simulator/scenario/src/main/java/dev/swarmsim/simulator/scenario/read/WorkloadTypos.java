@@ -8,7 +8,6 @@ import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.scenario.SwarmPlan;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -18,8 +17,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,11 +30,6 @@ import java.util.stream.Stream;
 public final class WorkloadTypos {
   /** A word, without the final hyphen of a {@code generateName}. */
   private static final Pattern WORD = Pattern.compile("\\w(?:[\\w.-]*\\w)?");
-
-  /** In a random command: <code>{1..9}</code> or <code>{a|b}</code>. */
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w.|-]++)\\}");
-
-  private static final Pattern DRAWN_WORD = Pattern.compile("(?:[\\w.-]++|" + PLACEHOLDER + ")++");
 
   private final ClusterWords words;
   private final Set<String> mentioned = new LinkedHashSet<>();
@@ -79,54 +71,9 @@ public final class WorkloadTypos {
     return typos.warnings.stream().sorted(Comparator.comparingInt(Warning::line)).toList();
   }
 
-  /**
-   * Returns whether a workload's name or a port occurs in a scenario's commands, files or cluster.
-   */
-  public static boolean occursIn(ScenarioSpec scenario, String text) {
-    var typos = new WorkloadTypos(scenario);
-    WorkloadName name = WorkloadName.of(text);
-    Predicate<String> occurs = word -> typos.isKnown(word) || mayBeDrawn(scenario, word);
-    return occurs.test(name.name()) && name.namespace().stream().allMatch(occurs);
-  }
-
-  /** Returns whether a random command may have this word for some seed. */
-  private static boolean mayBeDrawn(ScenarioSpec scenario, String word) {
-    for (SwarmPlan.Kind kind : scenario.swarm().map(SwarmPlan::commands).orElse(List.of())) {
-      if (DRAWN_WORD
-          .matcher(kind.template().toString())
-          .results()
-          .anyMatch(drawn -> canBecome(drawn.group(), word))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean canBecome(String template, String word) {
-    Matcher placeholder = PLACEHOLDER.matcher(template);
-    if (!placeholder.find()) {
-      return template.equals(word);
-    }
-    if (!word.startsWith(template.substring(0, placeholder.start()))) {
-      return false;
-    }
-    String choices = placeholder.group(1);
-    for (int end = placeholder.start(); end <= word.length(); end++) {
-      if (isAmong(word.substring(placeholder.start(), end), choices)
-          && canBecome(template.substring(placeholder.end()), word.substring(end))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean isAmong(String part, String choices) {
-    if (!choices.matches("[0-9]{1,9}\\.\\.[0-9]{1,9}")) {
-      return List.of(choices.split("\\|", -1)).contains(part);
-    }
-    String[] bounds = choices.split("\\.\\.", -1);
-    int number = part.matches("[0-9]{1,9}") ? Integer.parseInt(part) : -1;
-    return Integer.parseInt(bounds[0]) <= number && number <= Integer.parseInt(bounds[1]);
+  /** Returns whether a word occurs in a scenario's commands, files or cluster. */
+  public static boolean occursIn(ScenarioSpec scenario, String word) {
+    return new WorkloadTypos(scenario).isKnown(word);
   }
 
   /** Returns the parts of a command line that may be paths. */

@@ -3,9 +3,11 @@ package dev.swarmsim.simulator.scenario.write;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeenEffect;
 import dev.swarmsim.simulator.scenario.SeenEvent;
+import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
@@ -21,22 +23,26 @@ import java.util.stream.Stream;
 final class ExpectWriter {
   private static final int ITEM_COLUMN = 6;
 
-  /** The first step id at each time; an id is more readable than a time. */
+  /** The first id of a step that runs at each time; an id is more readable than a time. */
   private final Map<Long, String> stepIds = new TreeMap<>();
 
   ExpectWriter(List<Step> steps) {
-    steps.forEach(step -> step.id().ifPresent(id -> stepIds.putIfAbsent(step.atNanos(), id)));
+    for (Step step : steps) {
+      if (step.id().isPresent() && step.when().isEmpty()) {
+        stepIds.putIfAbsent(step.atNanos(), step.id().get());
+      }
+    }
   }
 
   /** Formats the section; empty if there are no expectations. */
   String section(ScenarioSpec scenario) {
     Expectations expect = scenario.expect();
     var text = new StringBuilder();
-    text.append(always(expect));
-    list(text, "never", claims(expect, Claim.Form.NEVER));
-    list(text, "at", claims(expect, Claim.Form.AT));
-    list(text, "eventually", claims(expect, Claim.Form.EVENTUALLY));
-    list(text, "settles", claims(expect, Claim.Form.SETTLES));
+    text.append(always(scenario));
+    list(text, "never", claims(scenario, Claim.Form.NEVER));
+    list(text, "at", claims(scenario, Claim.Form.AT));
+    list(text, "eventually", claims(scenario, Claim.Form.EVENTUALLY));
+    list(text, "settles", claims(scenario, Claim.Form.SETTLES));
     list(
         text,
         "seen",
@@ -66,20 +72,20 @@ final class ExpectWriter {
   }
 
   /** Formats checks and conditions as one list; check names alone go on one line if they fit. */
-  private String always(Expectations expect) {
+  private String always(ScenarioSpec scenario) {
     List<String> names =
-        expect.checks().stream()
+        scenario.expect().checks().stream()
             .map(Expectations.NamedCheck::name)
             .map(YamlScalars::inFlow)
             .toList();
     String brackets = "  always: [" + String.join(", ", names) + "]\n";
     if (!names.isEmpty()
-        && claims(expect, Claim.Form.ALWAYS).isEmpty()
+        && claims(scenario, Claim.Form.ALWAYS).isEmpty()
         && brackets.length() <= YamlScalars.MAX_WIDTH) {
       return brackets;
     }
     var items = new ArrayList<>(names);
-    items.addAll(claims(expect, Claim.Form.ALWAYS));
+    items.addAll(claims(scenario, Claim.Form.ALWAYS));
     var text = new StringBuilder();
     list(text, "always", items);
     return text.toString();
@@ -108,18 +114,20 @@ final class ExpectWriter {
         .orElseGet(() -> YamlScalars.inFlow(sometimes.mark().orElseThrow()));
   }
 
-  private List<String> claims(Expectations expect, Claim.Form form) {
-    return expect.claims().stream()
-        .filter(claim -> claim.form() == form)
-        .map(claim -> keys(claim).wrapped(ITEM_COLUMN))
+  private List<String> claims(ScenarioSpec scenario, Claim.Form form) {
+    return scenario.statedClaims().stream()
+        .filter(one -> one.claim().form() == form)
+        .map(one ->
+            keys(one).unless(!one.mayBeUntested(), Provisos.KEY, "true").wrapped(ITEM_COLUMN))
         .toList();
   }
 
-  private FlowMap keys(Claim claim) {
-    boolean fromStart = claim.fromNanos() == 0;
+  private FlowMap keys(StatedClaim stated) {
+    Claim claim = stated.claim();
+    boolean fromStart = claim.fromNanos() == 0 && stated.fromStep().isEmpty();
     boolean open = claim.toNanos() == Long.MAX_VALUE || claim.form() == Claim.Form.EVENTUALLY;
-    String from = time(claim.fromNanos());
-    String to = time(claim.toNanos());
+    String from = stated.fromStep().orElse(time(claim.fromNanos()));
+    String to = stated.toStep().orElse(time(claim.toNanos()));
     return switch (claim.form()) {
       case ALWAYS, NEVER ->
           that(new FlowMap(), claim.that()).unless(fromStart, "from", from).unless(open, "to", to);

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.scenario.write;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.Limits;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -90,9 +91,10 @@ public final class ScenarioWriter {
     scenario
         .servedNanos()
         .ifPresent(nanos -> line("served", VirtualClock.EPOCH.plusNanos(nanos).toString()));
-    long standardEnd = scenario.standardEndNanos();
     scenario.replay().ifPresent(plan -> line("replay", "true"));
-    boolean ownEnd = scenario.endsNanos() != standardEnd && scenario.exercise().isEmpty();
+    boolean standardEnd = scenario.endsNanos() == scenario.standardEndNanos();
+    boolean ownEnd =
+        (!standardEnd || Provisos.hasOwnEnd(scenario)) && scenario.exercise().isEmpty();
     if (ownEnd || scenario.replay().isPresent()) {
       line("ends", Durations.format(scenario.endsNanos()));
     }
@@ -120,8 +122,12 @@ public final class ScenarioWriter {
     scenario
         .swarm()
         .ifPresent(swarm ->
-            line(scenario.orchestrator().isDefault() ? "swarm" : "random", swarm.toString()));
-    scenario.liveness().ifPresent(liveness -> line("liveness", liveness.toString()));
+            line(
+                scenario.orchestrator().isDefault() ? "swarm" : "random",
+                section(swarm, Provisos.RANDOM)));
+    scenario
+        .liveness()
+        .ifPresent(liveness -> line("liveness", section(liveness, Provisos.LIVENESS)));
     text.append(new ExpectWriter(scenario.steps()).section(scenario));
     scenario.exercise().map(ExerciseWriter::section).ifPresent(text::append);
     text.append(ExpectWriter.verdict(scenario.verdict()));
@@ -139,6 +145,14 @@ public final class ScenarioWriter {
 
   private void line(String key, String yaml) {
     text.append(key).append(": ").append(yaml).append('\n');
+  }
+
+  /** Formats a plan whose {@code toString} is a mapping, with its proviso. */
+  private String section(Object plan, String name) {
+    String yaml = plan.toString();
+    return scenario.provisos().mayBeUntested(name)
+        ? yaml.substring(0, yaml.length() - 1) + ", " + Provisos.KEY + ": true}"
+        : yaml;
   }
 
   private void section(String key, FlowMap map) {
@@ -177,7 +191,9 @@ public final class ScenarioWriter {
       for (Step step : scenario.steps()) {
         text.append(ScenarioComments.format(comments.steps().getOrDefault(step, List.of()), "  "));
         Step spelled = step.doing(scenario.orchestrator().words().spelled(step.action()));
-        text.append("  - ").append(map(spelled).wrapped(STEP_COLUMN)).append('\n');
+        FlowMap keys =
+            map(spelled).unless(!scenario.provisos().mayBeUntested(step), Provisos.KEY, "true");
+        text.append("  - ").append(keys.wrapped(STEP_COLUMN)).append('\n');
       }
     }
   }

@@ -35,13 +35,13 @@ final class FormatTables {
         + section("Keys of faults", faultKeys())
         + section("Targets", entries("target", ScenarioCatalogue.targets()))
         + tables(
-            ScenarioKeys.EXPECTATIONS,
-            ScenarioKeys.INVARIANT,
-            ScenarioKeys.INSTANT,
-            ScenarioKeys.DEADLINE,
-            ScenarioKeys.SETTLING,
-            ScenarioKeys.EFFECT,
-            ScenarioKeys.HISTORY,
+            ExpectKeys.EXPECTATIONS,
+            ExpectKeys.INVARIANT,
+            ExpectKeys.INSTANT,
+            ExpectKeys.DEADLINE,
+            ExpectKeys.SETTLING,
+            ExpectKeys.EFFECT,
+            ExpectKeys.HISTORY,
             ScenarioKeys.FAILING)
         + section("Facts", entries("fact", ScenarioCatalogue.facts()))
         + section("Marks", entries("mark", ScenarioCatalogue.marks()))

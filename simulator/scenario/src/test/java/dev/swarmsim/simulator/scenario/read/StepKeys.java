@@ -21,6 +21,7 @@ import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKey;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
+import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.read.KeyTable.KeyRow;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue.ActionEntry;
@@ -74,13 +75,20 @@ final class StepKeys {
           "whether the target may match no node, or the command may fail; its output is still"
               + " checked",
           "`false`");
+  static final KeyRow MAY_BE_UNTESTED =
+      optional(
+          Provisos.KEY,
+          FLAG,
+          "whether a run passes although it [has not tested"
+              + " this](../reference/scenario.md#what-a-pass-has-tested)",
+          "`false`");
   private static final KeyRow FOR =
       optional(
           "for",
           DURATION,
           "the time after which a fault ends: crashed machines restart, cut links heal",
           "no end");
-  static final KeyTable STEP = new KeyTable("Step", AT, WHEN, ID, FOR, MAY_FAIL);
+  static final KeyTable STEP = new KeyTable("Step", AT, WHEN, ID, FOR, MAY_FAIL, MAY_BE_UNTESTED);
 
   static final KeyTable COMMAND =
       new KeyTable(
@@ -111,7 +119,7 @@ final class StepKeys {
 
   /** A step of a scenario. */
   static final ValueSchema TIMED =
-      steps(List.of(AT, WHEN, ID, MAY_FAIL), key -> key)
+      steps(List.of(AT, WHEN, ID, MAY_FAIL, MAY_BE_UNTESTED), key -> key)
           .with("allOf", List.of(either(having("at"), having("when"))))
           .named("step");
 

@@ -76,7 +76,7 @@ final class RequestSender {
                           new RequestResult.Unknown(
                               Phrase.NO_REPLY.with(
                                   lastNode, TimeUnit.NANOSECONDS.toMillis(plan.timeoutNanos())))));
-      CompletableFuture<?> unused =
+      var _ =
           response.whenComplete((reply, failure) -> {
             timeout.cancel();
             complete(

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.swarm.explain;
 
 import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.allocator.AllocationExplanation;
+import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
@@ -123,10 +124,18 @@ final class PolicyDiagnosis {
     } else if (silentNodes.contains(task.getNodeId()) || isOnDownNode(store, task)) {
       return Optional.of(Kind.NODE_LOST.of(new TaskReasons(store).nodeName(task.getNodeId())));
     } else if (task.getDesiredStateValue() >= TaskState.SHUTDOWN_VALUE) {
-      return Optional.of(Kind.REPLACING.of(service));
+      return Optional.of(Kind.REPLACING.of(service).quoting(drainOf(task)));
     }
     // The agent has not reported the end of a running task yet.
     return state == TaskState.RUNNING ? Optional.of(Kind.EXITED.of(service)) : Optional.empty();
+  }
+
+  private String drainOf(Task task) {
+    return store
+        .get(ObjectKind.NODE, task.getNodeId())
+        .filter(node -> node.getSpec().getAvailability() == NodeSpec.Availability.DRAIN)
+        .map(node -> new TaskReasons(store).nodeName(node.getId()) + " is drained")
+        .orElse("");
   }
 
   private static Kind failure(Task task) {
@@ -176,7 +185,7 @@ final class PolicyDiagnosis {
     if (abandoned || (desired && task.getStatus().getStateValue() <= TaskState.PENDING_VALUE)) {
       conclusions.addAll(ofWaiting(service.get(), task));
     }
-    return conclusions;
+    return List.copyOf(conclusions);
   }
 
   private Optional<Conclusion> ofMachine(Task task) {

@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.swarm.explain;
 
 import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
+import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.StoreCommit;
@@ -15,9 +17,13 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.Troubles;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -47,11 +53,86 @@ public record SwarmDiagnosis(SimWorld world, Supplier<Optional<StoreView>> liveS
     return containersOf(workload).stream().anyMatch(ContainerLifecycle::isTurningUnhealthy);
   }
 
+  @Override
+  public boolean isRollingOut(String workload) {
+    Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+    ofShortfall(workload, Goal.UPDATED).forEach(reason -> kinds.add(reason.kind()));
+    if (!Collections.disjoint(kinds, EnumSet.range(Kind.UNPLACED, Kind.UNALLOCATED))) {
+      return false;
+    }
+    // A task that fails again and again is always about to start.
+    boolean fails = kinds.contains(Kind.EXITED) || kinds.contains(Kind.CANNOT_START);
+    return kinds.contains(Kind.ROLLING_OUT) || (kinds.contains(Kind.STARTING) && !fails);
+  }
+
+  @Override
+  public boolean awaitsFailure(String workload, long withinNanos) {
+    List<ContainerLifecycle> all =
+        new Troubles(world)
+            .containersOf(task -> task.getServiceAnnotations().getName().equals(workload));
+    boolean released = latestRelease(workload).isPresent();
+    var ended = new HashSet<List<Object>>();
+    all.stream().filter(one -> !one.runs()).forEach(one -> ended.add(slotAndVersion(one.task())));
+    for (ContainerLifecycle one : all) {
+      boolean sickens =
+          one.willTurnUnhealthy(withinNanos)
+              && one.container().orElseThrow().health() != Container.Health.NONE;
+      if (one.runs() && one.isStopping()) {
+        return true;
+      } else if ((sickens || one.willExit(withinNanos, released))
+          && !ended.contains(slotAndVersion(one.task()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static List<Object> slotAndVersion(Task task) {
+    return List.of(task.getSlot() == 0 ? task.getNodeId() : task.getSlot(), task.getSpecVersion());
+  }
+
+  @Override
+  public Optional<String> latestRelease(String workload) {
+    Optional<Service> found =
+        liveStore
+            .get()
+            .or(world.groups()::latestStore)
+            .flatMap(store -> store.named(ObjectKind.SERVICE, workload));
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    Service service = found.get();
+    if (service.getUpdateStatus().getState() == UpdateStatus.State.ROLLBACK_STARTED) {
+      return Optional.of("its latest release is being rolled back");
+    } else if (!service.hasPreviousSpec()
+        || service.getPreviousSpec().getTask().equals(service.getSpec().getTask())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Diagnosis.release(image(service.getPreviousSpec()), image(service.getSpec())));
+  }
+
+  private static String image(ServiceSpec spec) {
+    return spec.getTask().getContainer().getImage().replaceFirst("@sha256:.*", "");
+  }
+
   private List<ContainerLifecycle> containersOf(String service) {
     return new Troubles(world)
         .containersOf(task -> task.getServiceAnnotations().getName().equals(service)).stream()
             .filter(ContainerLifecycle::runs)
             .toList();
+  }
+
+  /** The managers learn why a container has ended only from its agent's next report. */
+  private static FactReason withStopCause(FactReason reason, Task task, Troubles troubles) {
+    if (reason.kind() != Kind.EXITED || !reason.quote().isEmpty()) {
+      return reason;
+    }
+    return troubles.containersOf(one -> one.getId().equals(task.getId())).stream()
+        .flatMap(one -> one.stopCause().stream())
+        .findFirst()
+        .map(cause -> reason.quoting("it was stopped for a " + cause))
+        .orElse(reason);
   }
 
   private List<FactReason> ofService(StoreView store, Service service, Goal goal) {
@@ -69,7 +150,9 @@ public record SwarmDiagnosis(SimWorld world, Supplier<Optional<StoreView>> liveS
     for (Task task : newest.values()) {
       boolean unready = goal != Goal.RUNNING && task.getStatus().getState() != TaskState.RUNNING;
       if (unready || !troubles.runs(names.nodeName(task.getNodeId()), task)) {
-        reasons.addAll(policies.reasons(task));
+        policies
+            .reasons(task)
+            .forEach(reason -> reasons.add(withStopCause(reason, task, troubles)));
       }
     }
     String name = ObjectKind.SERVICE.name(service);

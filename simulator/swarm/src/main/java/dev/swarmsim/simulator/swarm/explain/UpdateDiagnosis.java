@@ -101,7 +101,7 @@ final class UpdateDiagnosis {
     if (!monitored.isEmpty() && update.culprit().isEmpty()) {
       conclusions.add(tolerated(monitored));
     }
-    return conclusions;
+    return List.copyOf(conclusions);
   }
 
   private Conclusion tooLate(List<TaskFailure> failures) {

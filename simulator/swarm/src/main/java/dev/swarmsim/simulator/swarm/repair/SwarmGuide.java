@@ -250,7 +250,7 @@ final class SwarmGuide implements RepairGuide {
       lines.add("cp -a %s %s".formatted(DockerCommandLine.quote(directory), DIRECTORY));
     }
     lines.add("systemctl start docker");
-    return lines;
+    return List.copyOf(lines);
   }
 
   // ---- The last resort

@@ -172,8 +172,7 @@ public final class AgentHost {
     if (delayNanos == 0) {
       input(new AgentInput.FromContainer(event));
     } else {
-      var unused =
-          daemon.process().after(delayNanos, () -> input(new AgentInput.FromContainer(event)));
+      var _ = daemon.process().after(delayNanos, () -> input(new AgentInput.FromContainer(event)));
     }
   }
 

@@ -84,8 +84,8 @@ final class DirectCall {
       return;
     }
     var timer = caller.process().after(timeoutNanos, this::timeOut);
-    var unusedEnd = result.whenComplete((message, failure) -> timer.cancel());
-    var unusedReply =
+    var _ = result.whenComplete((message, failure) -> timer.cancel());
+    var _ =
         reply.whenComplete((message, failure) -> travelBack(server, () -> end(message, failure)));
     Daemon manager = listener.get();
     travelTo(server, () -> manager.process().run(() -> manager.serve(caller, request, reply)));

@@ -83,7 +83,7 @@ final class NodeEngine extends LocalEngine {
     Environment world = daemon.world();
     long calledNanos = world.nowNanos();
     String group = daemon.manager().map(Manager::group).orElse("");
-    CompletableFuture<?> unused =
+    var _ =
         done.whenComplete((reply, failure) -> {
           boolean same = daemon.manager().map(Manager::group).orElse("").equals(group);
           try {

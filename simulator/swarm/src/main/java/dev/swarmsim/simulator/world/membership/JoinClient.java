@@ -88,7 +88,7 @@ final class JoinClient {
             .after(
                 TIMEOUT_NANOS,
                 () -> join.result().completeExceptionally(EngineErrors.joinTimeout()));
-    var unused = join.result().whenComplete((role, failure) -> timer.cancel());
+    var _ = join.result().whenComplete((role, failure) -> timer.cancel());
     attempt(join, 1);
     return join.result();
   }
@@ -113,7 +113,7 @@ final class JoinClient {
         .setToken(join.request().token())
         .setHostname(daemon.hostname())
         .setAvailability(join.request().availability());
-    var unused =
+    var _ =
         daemon
             .call(join.target(), request.build(), ATTEMPT_NANOS)
             .whenComplete((reply, failure) -> onEnd(join, number, reply, failure));

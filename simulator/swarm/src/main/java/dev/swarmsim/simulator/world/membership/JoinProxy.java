@@ -45,7 +45,7 @@ public final class JoinProxy {
     } else if (isForwarded || leader.isEmpty() || leader.get().equals(daemon.machine().address())) {
       daemon.process().after(POLL_NANOS, () -> serve(request, isForwarded, result));
     } else {
-      var unused =
+      var _ =
           daemon
               .call(JoinTarget.of(leader.get(), true), request, RaftJoin.TIMEOUT_NANOS)
               .handle((reply, failure) ->

@@ -24,7 +24,7 @@ final class LeaveRules {
     var refusal = new CompletableFuture<Void>();
     var list =
         ControlRequest.newBuilder().setListNodes(ControlRequest.ListNodes.getDefaultInstance());
-    var unused =
+    var _ =
         daemon
             .gateway()
             .submit(list.build())

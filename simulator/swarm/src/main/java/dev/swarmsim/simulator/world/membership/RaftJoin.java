@@ -90,7 +90,7 @@ final class RaftJoin {
         Optional.of(
             daemon.call(firstTarget.orElseGet(this::anyManager), request.build(), TIMEOUT_NANOS));
     var own = call;
-    var unused =
+    var _ =
         call.get()
             .whenComplete((reply, failure) ->
                 daemon

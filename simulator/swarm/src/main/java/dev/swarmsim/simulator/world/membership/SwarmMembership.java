@@ -256,7 +256,7 @@ public final class SwarmMembership {
     raftJoin.firstTarget(Optional.empty());
     raftJoin.stop();
     daemon.stopAgent();
-    var unused = daemon.machine().containers().tasks().end(ContainerRuntime.KILLED);
+    var _ = daemon.machine().containers().tasks().end(ContainerRuntime.KILLED);
     lostContainers = ContainerRuntime.KILLED;
     if (daemon.machine().saved().orElseThrow().hasAutolock()) {
       daemon.process().after(0, this::resetConnections);

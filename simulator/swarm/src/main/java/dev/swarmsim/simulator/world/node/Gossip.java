@@ -209,7 +209,7 @@ public final class Gossip {
         serving.add(task);
       }
     }
-    return serving;
+    return List.copyOf(serving);
   }
 
   /**

@@ -19,7 +19,7 @@ class EngineEventsTest {
   void eventHistoryEqualsTheLiveStream() {
     int before = engine.events().size();
     List<EngineEvent> received = new ArrayList<>();
-    Runnable unused = engine.listen(received::add);
+    var _ = engine.listen(received::add);
 
     swarm.docker("m1", "service create --detach --name web nginx");
     swarm.pass(5);

@@ -40,7 +40,7 @@ final class SimulatedManagers implements ElectingGroup {
       case RECONNECT -> faults.heal(Optional.of(name));
       case PAUSE -> faults.pause(List.of(name));
       case STALL_DISK -> {
-        var unused = faults.disks().stall(List.of(name));
+        var _ = faults.disks().stall(List.of(name));
       }
       case WRITE -> stage.docker(name, "node update --label-add written=yes m1", WRITE_NANOS);
     }

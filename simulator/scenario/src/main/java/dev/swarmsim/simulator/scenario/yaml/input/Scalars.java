@@ -216,4 +216,9 @@ public final class Scalars {
   private interface Parser<T> {
     T parse(String text) throws TextException;
   }
+
+  /** Reads a flag that is false by default. */
+  public boolean isSet(Section section, String key) {
+    return or(section, key, false, node -> flag(node, key));
+  }
 }

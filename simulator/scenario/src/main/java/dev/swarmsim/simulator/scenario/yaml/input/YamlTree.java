@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.scenario.yaml.input;
 
 import dev.swarmsim.simulator.scenario.FileLimit;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.composer.Composer;
@@ -14,7 +16,10 @@ import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
  * Parses a file into YAML 1.2 nodes with positions. Rejects deep nesting, aliases and huge files,
@@ -30,6 +35,26 @@ public final class YamlTree {
   private static final int MAX_DEPTH = 20;
 
   private YamlTree() {}
+
+  /**
+   * Returns the keys in one section of a document; none if it is invalid, or has no such section.
+   */
+  public static List<String> keysIn(String text, String section) {
+    return compose("", text, new Problems("", text)).stream()
+        .flatMap(YamlTree::entries)
+        .filter(entry -> keyOf(entry).equals(section))
+        .flatMap(entry -> entries(entry.getValueNode()))
+        .map(YamlTree::keyOf)
+        .toList();
+  }
+
+  private static Stream<NodeTuple> entries(Node node) {
+    return node instanceof MappingNode mapping ? mapping.getValue().stream() : Stream.empty();
+  }
+
+  private static String keyOf(NodeTuple entry) {
+    return entry.getKeyNode() instanceof ScalarNode key ? key.getValue() : "";
+  }
 
   /** Returns the tree, or reports a problem and returns empty. */
   public static Optional<Node> compose(String file, String text, Problems problems) {

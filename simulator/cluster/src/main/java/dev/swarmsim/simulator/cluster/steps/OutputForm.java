@@ -1,0 +1,155 @@
+package dev.swarmsim.simulator.cluster.steps;
+
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.text.Suggestions;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Finds outputs that have no place for a text under {@code lacks}, whatever the cluster does. */
+final class OutputForm {
+  /** After these, a line has the exit code of another command. */
+  private static final Pattern HIDES_EXIT =
+      Pattern.compile("(?<!\\|)\\|(?!\\|)|(\\|\\||;) *true\\s*$");
+
+  private static final Pattern LAST_GREP = Pattern.compile("(?<!\\|)\\|\\s*e?grep [^;&\n]*$");
+
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)");
+
+  /** Lists of anything but nodes and events. */
+  private static final Pattern TABLE =
+      Pattern.compile(
+          "(?<!\\S)(get (?!no\\b|ev)\\w+|(docker|container|service|stack) (ls|ps|services))\\b"
+              + "(?!.*(yaml|json)(?!\\w))");
+
+  private static final Pattern NODE = Pattern.compile("(?i)\\bnodes?(name)?\\b|nodename");
+
+  /** The options that add to a table of pods anything but names, states and places. */
+  static final String OTHER_FORMAT =
+      " (-o|--output)[ =]?+(?!wide|name)| -L|--label-columns|--template";
+
+  private static final List<String> STATES =
+      List.of("Running", "Pending", "Terminating", "Completed", "CrashLoopBackOff", "Shutdown");
+
+  /** A form of a command, the texts that it cannot print, and the remedy. */
+  private record Gap(Pattern command, Pattern texts, String remedy) {
+    Gap(String command, String texts, String remedy) {
+      this(Pattern.compile(command), Pattern.compile(texts), remedy);
+    }
+  }
+
+  private static final List<Gap> GAPS =
+      List.of(
+          // Volumes have no ids, and a later docker may turn ids into names.
+          new Gap(
+              "\\bdocker (\\w+ )?(?<!volume )(ls|list|ps|services)(?= )[^|;&)\\n]*"
+                  + " (-a?qa?|--quiet)(?!\\S)(?![^`]*(docker |\\$))",
+              "(?![0-9a-z]{10,}$).*",
+              "it prints only ids; remove -q"),
+          new Gap(
+              "^(shell )?docker (container )?(ps|ls)"
+                  + "(?![^|]*( -\\w*[anl]|--all|--la|status=)|.*docker)",
+              "Exited.*",
+              "it lists only running containers; add -a"),
+          new Gap(
+              "docker (?!.*status=exited).*status=running",
+              "Exited.*",
+              "it filters that state out"),
+          new Gap(
+              "kubectl get pvc(?!\\S)(?!.*kubectl)", "Released", "only a volume has that state"),
+          new Gap(
+              "kubectl get (deploy\\w*|rs|replicasets?|sts|statefulsets?|ds|daemonsets?)(?!\\S)"
+                  + "(?!.*("
+                  + OTHER_FORMAT
+                  + "|kubectl))",
+              "Running|Pending|Terminating|Completed|Evicted|Error|OOMKilled|\\w+BackOff|ErrImagePull",
+              "its table has no states; list the pods"),
+          new Gap(
+              "(kubectl get|(service|stack|node) ps) (?!.*("
+                  + OTHER_FORMAT
+                  + "|--format)).*\\| *grep"
+                  + " ['\"]?(running|pending|terminating|completed|shutdown)['\"]?(?!\\S| -i)",
+              ".*",
+              "grep looks for a state in small letters; begin it with a capital"),
+          new Gap(
+              "kubectl get [^|;]*(-o[ =]?|--output[ =])name(?!\\S)(?![^`]*(kubectl |\\$))",
+              "[A-Z].*",
+              "it prints only names"),
+          new Gap(
+              "^(shell )?kubectl get (po|pods?)\\b(?!.*(" + OTHER_FORMAT + "|kubectl))",
+              "[a-z][\\w./-]*:.*|v?\\d+\\.\\d+(\\.\\d+)?",
+              "its table has no images; use -o yaml"),
+          new Gap(
+              "^(shell )?kubectl get deploy\\w*\\b(?!.*( -o|--output|--template|kubectl))",
+              "[a-z][\\w./-]*:.*",
+              "its table has no images; add -o wide"),
+          new Gap(
+              "^(shell )?kubectl get (po|pods?)\\b(?!.*(" + OTHER_FORMAT + "|--show-l|kubectl))",
+              "[a-z][\\w./-]*=.*",
+              "its table has no labels; add --show-labels"));
+
+  private OutputForm() {}
+
+  /**
+   * Returns why the output could not have had a text under {@code lacks}; empty if it could.
+   *
+   * @param variables the names under which earlier steps have saved their output
+   */
+  static Optional<String> whyItProvesNothing(
+      Action.Command step, String printed, Collection<String> nodes, Set<String> variables) {
+    String line = step.program() + " " + step.command().strip();
+    boolean omitsNodes =
+        TABLE.matcher(line).find()
+            && !ListScope.hasNoRows(step, printed)
+            && !NODE.matcher(line + " " + printed).find()
+            && nodes.stream().noneMatch(printed::contains);
+    for (String text : step.lacks()) {
+      Optional<String> reason =
+          GAPS.stream()
+              .filter(gap -> gap.command.matcher(line).find() && gap.texts.matcher(text).matches())
+              .findFirst()
+              .map(Gap::remedy);
+      reason = reason.or(() -> mistypedState(line));
+      if (VARIABLE.matcher(text).results().anyMatch(one -> variables.contains(one.group(1)))) {
+        reason = Optional.of("only a command replaces a variable; use grep in a shell step");
+      } else if (omitsNodes && nodes.contains(text)) {
+        reason = reason.or(() -> Optional.of("its list has no column of nodes"));
+      }
+      if (reason.isPresent()) {
+        return reason.map(why -> "it could not show \"%s\", since %s".formatted(text, why));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<String> mistypedState(String line) {
+    return KnownNames.grepped(line)
+        .filter(word -> STATES.stream().noneMatch(state -> state.contains(word)))
+        .filter(word -> Character.isUpperCase(word.charAt(0)))
+        // "Pulling" and "Warning" are near enough for a suggestion, and no typos.
+        .flatMap(word ->
+            Suggestions.nearest(word, STATES)
+                .filter(state -> state.startsWith(word.substring(0, Math.min(2, word.length()))))
+                .stream())
+        .findFirst()
+        .map("grep looks for no state that exists; did you mean: "::concat);
+  }
+
+  static boolean endsWithGrep(Action.Command step) {
+    return LAST_GREP.matcher(step.command().strip()).find();
+  }
+
+  /** Returns the error of a client in a shell's line, if the line hides its exit code. */
+  static Optional<String> hiddenFailure(Action.Command step, CommandClient.Result client) {
+    boolean hidden =
+        step.shows().isEmpty()
+            && client.exitCode() != 0
+            && HIDES_EXIT.matcher(step.command()).find();
+    return hidden
+        ? client.stderr().strip().lines().findFirst().map("a command in it has failed: "::concat)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,75 @@
+package dev.swarmsim.simulator.campaign;
+
+import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A run of a campaign with all that is stored of it, which the released records cannot hold.
+ *
+ * @param reason see {@link FailureReason#key}; empty if there is none, as in older results files
+ * @param why the reason as a sentence; may be empty
+ * @param statements see {@code RunVerdict.statements}; empty in older results files
+ * @param untested the checks and listed commands that some run of the campaign must test, and this
+ *     one has not, each with the reason; that is empty for a command which was not drawn
+ * @param partial whether it counts as held, although it alone would be undecided
+ */
+public record TestedRun(
+    RunRecord result,
+    String reason,
+    String why,
+    List<String> statements,
+    SortedMap<String, String> untested,
+    boolean partial) {
+  /** Returns a run without a reason. */
+  public static TestedRun of(RunRecord result) {
+    return new TestedRun(result, "", "", List.of(), new TreeMap<>(), false);
+  }
+
+  /** Returns its line in a results file, with the checksum. */
+  String toStoredLine() {
+    JsonObject json = result.fields();
+    if (!reason.isEmpty()) {
+      json.put("reason", reason).put("why", why);
+    }
+    if (!statements.isEmpty()) {
+      json.put("statements", statements);
+    }
+    if (!untested.isEmpty()) {
+      json.put("untested", new TreeMap<String, Object>(untested));
+    }
+    if (partial) {
+      json.put("partial", true);
+    }
+    return Checksum.seal(Json.compact(json.build()));
+  }
+
+  /** Parses a line; empty if it is not a complete record. */
+  static Optional<TestedRun> ofJson(String line) {
+    return RunRecord.parse(
+        line,
+        (result, fields) ->
+            new TestedRun(
+                result,
+                RunRecord.text(fields, "reason"),
+                RunRecord.text(fields, "why"),
+                fields.get("statements") instanceof List<?> all
+                    ? all.stream().map(String::valueOf).toList()
+                    : List.of(),
+                texts(fields.get("untested")),
+                Boolean.TRUE.equals(fields.get("partial"))));
+  }
+
+  private static SortedMap<String, String> texts(Object json) {
+    var texts = new TreeMap<String, String>();
+    if (json instanceof Map<?, ?> map) {
+      map.forEach((key, value) -> texts.put(String.valueOf(key), String.valueOf(value)));
+    }
+    return texts;
+  }
+}

@@ -1,0 +1,58 @@
+package dev.swarmsim.simulator.diagnosis;
+
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.scenario.Claim;
+import dev.swarmsim.simulator.scenario.expression.Condition;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds when a cluster has reacted to its last step: when two looks in a row find no {@link
+ * PendingReaction}. One look could fall between two phases of a reaction. It schedules no event.
+ */
+public final class ReactionWait {
+  private static final long INTERVAL_NANOS = Claim.MARGIN_NANOS / 2;
+
+  private final SimCluster cluster;
+  private final List<Condition> conditions;
+  private long stepNanos = -1;
+  private long lookNanos;
+  private int quietLooks;
+
+  /**
+   * @param conditions those whose workloads matter
+   */
+  public ReactionWait(SimCluster cluster, List<Condition> conditions) {
+    this.cluster = cluster;
+    this.conditions = conditions;
+  }
+
+  /**
+   * Takes the looks that are due, and returns the time until which the wait lasts at least.
+   *
+   * @param lastStepNanos when the last step ends; a later time than before starts the wait again
+   * @param unchangedUntilNanos the cluster stays as it is until this time, inclusive
+   */
+  public long endNanos(long lastStepNanos, long unchangedUntilNanos) {
+    if (lastStepNanos > stepNanos) {
+      stepNanos = lastStepNanos;
+      lookNanos = lastStepNanos + INTERVAL_NANOS;
+      quietLooks = 0;
+    }
+    long limitNanos = stepNanos + PendingReaction.MAX_NANOS;
+    while (quietLooks < 2 && lookNanos <= Math.min(unchangedUntilNanos, limitNanos)) {
+      quietLooks = look(lookNanos).isPresent() ? 0 : quietLooks + 1;
+      lookNanos += quietLooks < 2 ? INTERVAL_NANOS : 0;
+    }
+    return Math.min(lookNanos, limitNanos);
+  }
+
+  /** Describes the reaction that is still to come; empty if the cluster has reacted. */
+  public Optional<String> pending() {
+    return quietLooks < 2 ? look(cluster.infrastructure().nowNanos()) : Optional.empty();
+  }
+
+  private Optional<String> look(long timeNanos) {
+    return PendingReaction.in(cluster, conditions, timeNanos - stepNanos);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.swarmsim.testkit;
+
+import dev.swarmsim.simulator.cause.FailureExplainer;
+import dev.swarmsim.simulator.cause.FailureExplanation;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.reason.FailureReason;
+import dev.swarmsim.simulator.diagnosis.ReasonWatch;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.Fault;
+import dev.swarmsim.simulator.scenario.FaultCatalogue;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the first failure of a property needs, which its smaller variants must need too. Shrinking
+ * moves steps and changes their numbers, so a step is known only by its kind.
+ *
+ * @param groups the condition holds without all steps of the kinds in any one group
+ * @param cluster that of the first failure
+ * @param reason a smaller cluster must fail for this reason too, and may lose a quorum only if it
+ *     has several managers
+ */
+record FailureCause(
+    List<Set<String>> groups, Optional<ClusterLayout> cluster, Optional<FailureReason> reason) {
+  private static final FailureCause UNKNOWN =
+      new FailureCause(List.of(), Optional.empty(), Optional.empty());
+
+  /** Finds the cause of a failed condition. A scenario cannot repeat a failed line of Java. */
+  static FailureCause of(FailureReport failure) {
+    if (failure.unmetScenario().isEmpty()) {
+      return UNKNOWN;
+    }
+    ScenarioSpec scenario = failure.unmetScenario().get();
+    RunResult result = ScenarioRun.run(scenario, RunSettings.DEFAULT);
+    for (FailureExplanation found :
+        FailureExplainer.explain(scenario, RunSettings.DEFAULT, result)) {
+      if (found.reason().condition().isPresent()) {
+        List<String> kinds =
+            found.needed().steps().stream().map(FailureCause::kind).distinct().toList();
+        var groups =
+            new ArrayList<>(
+                found.needed().together()
+                    ? List.of(Set.copyOf(kinds))
+                    : kinds.stream().map(Set::of).toList());
+        // Another step of the same kind may be one that the condition needs to hold.
+        groups.removeIf(group -> failsWithout(scenario, group));
+        return new FailureCause(
+            groups, Optional.of(scenario.cluster()), Optional.of(found.reason()));
+      }
+    }
+    return UNKNOWN;
+  }
+
+  /** Returns whether a smaller failure has this cause. */
+  boolean isCauseOf(FailureReport smaller) {
+    Optional<ScenarioSpec> scenario = smaller.unmetScenario();
+    return scenario.isEmpty()
+        || (keepsReason(scenario.get())
+            && groups.stream().noneMatch(group -> failsWithout(scenario.get(), group)));
+  }
+
+  private boolean keepsReason(ScenarioSpec scenario) {
+    if (cluster.isEmpty() || cluster.get().equals(scenario.cluster())) {
+      return true;
+    }
+    FailureReason first = reason.orElseThrow();
+    if (first.isAboutQuorum()
+        && cluster.get().managers().count() > 1
+        && scenario.cluster().managers().count() == 1) {
+      return false;
+    }
+    var reasons = new ReasonWatch();
+    ScenarioRun.run(scenario, RunSettings.DEFAULT.watchedBy(reasons));
+    return reasons.failures().stream()
+        .anyMatch(one -> one.condition().isPresent() && one.key().equals(first.key()));
+  }
+
+  private static boolean failsWithout(ScenarioSpec scenario, Set<String> kinds) {
+    List<Step> others =
+        scenario.steps().stream().filter(step -> !kinds.contains(kind(step))).toList();
+    String title = scenario.expect().claims().getFirst().title();
+    return others.size() == scenario.steps().size()
+        || ScenarioRun.run(scenario.but().steps(others).build(), RunSettings.DEFAULT)
+            .checks()
+            .stream()
+            .anyMatch(check ->
+                check.name().equals(title) && check.outcome() == CheckResult.Outcome.BROKEN);
+  }
+
+  private static String kind(Step step) {
+    return switch (step.action()) {
+      case Fault fault -> FaultCatalogue.kindOf(fault).name();
+      case Action.Command command -> command.command().replaceAll("[0-9]+", "N");
+      default -> step.action().toString();
+    };
+  }
+}

@@ -1,0 +1,59 @@
+package dev.swarmsim.testkit;
+
+import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.diagnosis.ReactionWait;
+import dev.swarmsim.simulator.scenario.Claim;
+import dev.swarmsim.simulator.time.Instants;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The end of a {@code settles} without a time to stay true. As in a scenario, that is a minute
+ * after its deadline, or later if the cluster has not reacted yet.
+ */
+final class Settling {
+  private final SimStage stage;
+  private final Claim claim;
+  private final ReactionWait wait;
+
+  Settling(SimStage stage, Claim claim) {
+    this.stage = stage;
+    this.claim = claim;
+    this.wait = new ReactionWait(stage.cluster(), List.of(claim.that()));
+  }
+
+  /** Returns the time until which the span lasts at least. Ask again at that time. */
+  long endNanos() {
+    // The wait takes at least the margin, so it begins that much before the minute is over.
+    return claim.toNanos() == Long.MAX_VALUE
+        ? wait.endNanos(claim.neededEndNanos() - Claim.MARGIN_NANOS, stage.nowNanos())
+        : claim.toNanos();
+  }
+
+  /** Schedules the deadline and the end of a watch, for a cluster whose time passes by itself. */
+  ClaimWatch endAfter(ClaimWatch watch) {
+    instants().atEndOf(claim.deadlineNanos(), watch::deadline);
+    instants().atEndOf(endNanos(), () -> endIfOver(watch));
+    return watch;
+  }
+
+  private void endIfOver(ClaimWatch watch) {
+    if (!watch.isDecided() && endNanos() > stage.nowNanos()) {
+      instants().atEndOf(endNanos(), () -> endIfOver(watch));
+    } else {
+      watch.end();
+    }
+  }
+
+  private Instants instants() {
+    return stage.cluster().infrastructure().queue().instants();
+  }
+
+  /** Says why the span has ended too early, if it has. */
+  Optional<String> shortfall() {
+    return claim.toNanos() != Long.MAX_VALUE
+        ? Optional.empty()
+        : wait.pending().map(reaction -> "the cluster has still not reacted: " + reaction);
+  }
+}
