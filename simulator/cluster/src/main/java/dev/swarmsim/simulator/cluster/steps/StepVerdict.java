@@ -189,17 +189,7 @@ public final class StepVerdict {
 
   private String evidence() {
     return switch (step.action()) {
-      case Action.Command command ->
-          command.expectsExit()
-              ? command
-                  .refused()
-                  .map(text -> "was refused")
-                  .orElse(
-                      "had its exit code"
-                          + (command.lacks().isEmpty()
-                              ? ""
-                              : ", and " + output(List.of(), command.lacks())))
-              : output(command.shows(), command.lacks());
+      case Action.Command command -> evidence(command);
       case Action.Explain explain -> output(explain.shows(), List.of());
       case Action.Request request ->
           expectsOutput(step)
@@ -208,6 +198,16 @@ public final class StepVerdict {
       case Action.Resolve resolve -> output(resolve.shows(), resolve.lacks());
       default -> "";
     };
+  }
+
+  private static String evidence(Action.Command command) {
+    String output = output(command.shows(), command.lacks());
+    if (command.refused().isPresent()) {
+      return "was refused";
+    } else if (command.exit().isEmpty()) {
+      return output;
+    }
+    return output.isEmpty() ? "had its exit code" : "had its exit code, and " + output;
   }
 
   private static String output(List<String> shows, List<String> lacks) {
