@@ -294,6 +294,10 @@ class RunVerdictTest {
           kubernetes ; kubectl: logs -l app=wbe, lacks: error                      ; undecided
           kubernetes ; shell: kubectl get pods | grep Runing || true, lacks: web   ; undecided
           kubernetes ; shell: kubectl get pods | grep Pending || true, lacks: web  ; passed
+          swarm      ; shell: docker service ps web > /dev/null, lacks: Running    ; undecided
+          swarm      ; shell: docker service ls >list 2>&1, lacks: web             ; undecided
+          swarm      ; shell: docker service ps web 2>/dev/null, lacks: Failed     ; passed
+          swarm      ; shell: docker service ps web >list && cat list, lacks: Failed ; passed
           swarm      ; docker: ps -a -f status=running, on: w1, lacks: Exited      ; undecided
           kubernetes ; shell: kubectl get pods | grep pending || true, lacks: web  ; undecided
           kubernetes ; shell: kubectl get pods | grep -i pending || true, lacks: web ; passed

@@ -55,6 +55,11 @@ final class OutputForm {
               "Exited.*",
               "it lists only running containers; add -a"),
           new Gap(
+              "^shell (docker (\\w+ )?(ls|ps|services)|kubectl get) [^;&>\\n]*(?<!2)>>? *[^\\s&;]+("
+                  + " 2>\\S+)?$",
+              ".*",
+              "it writes the list to a file; remove the >"),
+          new Gap(
               "docker (?!.*status=exited).*status=running",
               "Exited.*",
               "it filters that state out"),
