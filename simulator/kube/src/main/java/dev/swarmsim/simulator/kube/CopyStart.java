@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Starts a cluster from a cluster file, whose objects etcd has from the beginning. Machines that
- * were down stay off. The cluster has formed when the containers run again.
+ * were down stay off. Ready pods count as such from the beginning, and the cluster has formed when
+ * their containers run again.
  */
 final class CopyStart implements Bootstrap {
   private static final long POLL_NANOS = Times.SECOND / 10;
@@ -54,6 +55,9 @@ final class CopyStart implements Bootstrap {
             host.startAs(node);
             if (file.standIns().lazy()) {
               node.deferHealthyPods();
+            }
+            if (file.isUp(name)) {
+              host.connectImported();
             }
           });
       if (file.isUp(name)) {

@@ -94,7 +94,7 @@ final class RemedyVerdict {
     } else if (failedGoal.isEmpty()) {
       return Optional.of(
           "no expectation fails without it; add one that the outage breaks, such as always: [{that:"
-              + " \"ready(web) >= 1\", from: 1m}]");
+              + " \"ready(web) >= 1\"}]");
     }
     SimCluster plain = control.stage().cluster();
     var restarts = new ArrayList<Action>();

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * the pod is again as it was, so that no controller and no user sees it start.
  */
 final class CatchingUpClient implements ApiClient {
-  /** Limits the wait for a state that the pod cannot reach, as when a scenario fails its probes. */
+  /** Limits the wait for a state that the pod cannot reach, as when a scenario delays its start. */
   private static final long MAX_NANOS = 2 * Times.MINUTE;
 
   private final ApiClient client;
@@ -35,8 +35,7 @@ final class CatchingUpClient implements ApiClient {
 
   @Override
   public void send(ApiRequest request, Consumer<ApiResult> result) {
-    if (request.kind() == ApiKind.EVENT
-        && node.catchingUp(request.tree().text("involvedObject.uid")).isPresent()) {
+    if (request.kind() == ApiKind.EVENT && holdsBackEvent(request.tree())) {
       timers.after(0, () -> result.accept(ApiResult.ok(request.tree())));
     } else if (request.kind() == ApiKind.POD
         && request.subresource().equals("status")
@@ -46,6 +45,15 @@ final class CatchingUpClient implements ApiClient {
     } else {
       client.send(request, result);
     }
+  }
+
+  private boolean holdsBackEvent(Tree event) {
+    String uid = event.text("involvedObject.uid");
+    if (event.text("reason").equals("Unhealthy") && node.countsAsReady(uid)) {
+      // The scenario fails a probe, so the pod will not be as it was.
+      node.caughtUp(uid);
+    }
+    return node.catchingUp(uid).isPresent();
   }
 
   private boolean holdsBack(Tree pod) {

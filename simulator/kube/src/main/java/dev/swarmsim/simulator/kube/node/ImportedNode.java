@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * What one machine of an imported cluster has at the start: its node, and the past of its pods.
  *
  * <p>The kubelet starts the pods' containers as new ones. They get their earlier addresses, restart
- * counts and start times, and {@link CatchingUpClient} hides their start from the API.
+ * counts and start times, and {@link CatchingUpClient} hides their start from the API. Until then,
+ * a pod that was ready counts as running and ready on its machine too.
  */
 public final class ImportedNode {
   private final Tree node;
@@ -43,12 +44,12 @@ public final class ImportedNode {
   /** The uids of the pods whose status the kubelet has yet to reach. */
   private final Set<String> catchingUp = new TreeSet<>();
 
-  /** Those of them that count as running before their containers start; never iterated. */
+  /** Those of them that start only when they change; never iterated. */
   private final Set<String> deferred = new HashSet<>();
 
   private final long startNanos;
   private long lostPowerNanos;
-  private Runnable deferralEnded = () -> {};
+  private Runnable onCaughtUp = () -> {};
 
   /**
    * Creates the state of a machine.
@@ -92,12 +93,18 @@ public final class ImportedNode {
     return pods.containsKey(uid);
   }
 
-  boolean hasDeferred() {
-    return !deferred.isEmpty();
+  /** Returns whether a pod was ready at the import, and the kubelet has found nothing else yet. */
+  boolean countsAsReady(String uid) {
+    return catchingUp.contains(uid) && Pods.isReady(pods.get(uid));
   }
 
-  void onDeferralEnd(Runnable callback) {
-    deferralEnded = callback;
+  /** Returns the pods that {@linkplain #countsAsReady count as ready}. */
+  Stream<Tree> countingAsReady() {
+    return catchingUp.stream().filter(this::countsAsReady).map(pods::get);
+  }
+
+  void onCaughtUp(Runnable callback) {
+    onCaughtUp = callback;
   }
 
   boolean isDeferred(String uid) {
@@ -135,7 +142,7 @@ public final class ImportedNode {
     lostPowerNanos = lostPowerNanos == 0 ? dateNanos : lostPowerNanos;
     catchingUp.clear();
     deferred.clear();
-    deferralEnded.run();
+    onCaughtUp.run();
   }
 
   /**
@@ -174,7 +181,7 @@ public final class ImportedNode {
   void caughtUp(String uid) {
     catchingUp.remove(uid);
     deferred.remove(uid);
-    deferralEnded.run();
+    onCaughtUp.run();
   }
 
   /**

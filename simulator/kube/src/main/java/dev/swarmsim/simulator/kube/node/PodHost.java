@@ -58,7 +58,7 @@ public final class PodHost {
 
     /** Returns whether a container runs, or counts as running. */
     public boolean runs() {
-      return host.imported.filter(node -> node.isDeferred(pod.uid())).isPresent()
+      return host.countsAsReady(pod.uid())
           || !running().isEmpty()
           || host.plane.filter(own -> own.runs(pod.uid())).isPresent();
     }
@@ -148,8 +148,23 @@ public final class PodHost {
   /** Makes this the machine of an imported node, before it starts. */
   public void startAs(ImportedNode node) {
     imported = Optional.of(node);
-    node.onDeferralEnd(this::reportChange);
+    node.onCaughtUp(this::reportChange);
     node.addImages(this, infrastructure.nowNanos());
+  }
+
+  /** Connects the imported pods that were ready. The kubelet connects those that it defers. */
+  public void connectImported() {
+    ImportedNode node = imported.orElseThrow();
+    for (Tree pod : node.countingAsReady().toList()) {
+      if (!node.isDeferred(pod.uid())
+          && node.address(pod.uid()).filter(old -> !network.isTakenOn(this, old)).isPresent()) {
+        var _ = connect(pod, "", nowNanos());
+      }
+    }
+  }
+
+  private boolean countsAsReady(String uid) {
+    return imported.isPresent() && imported.get().countsAsReady(uid);
   }
 
   Optional<ImportedNode> imported() {
@@ -359,7 +374,8 @@ public final class PodHost {
 
   /** Returns whether a pod runs here, and was ready when the kubelet last looked. */
   public boolean isReady(String uid) {
-    return sandbox(uid).filter(Sandbox::runs).isPresent() && !unready.contains(own(uid));
+    return countsAsReady(uid)
+        || (sandbox(uid).filter(Sandbox::runs).isPresent() && !unready.contains(own(uid)));
   }
 
   /** Returns whether a fault makes the probes of a pod fail. */
@@ -385,7 +401,7 @@ public final class PodHost {
   /** Ends the pods that only count as running. */
   public void stopDeferred() {
     imported
-        .filter(ImportedNode::hasDeferred)
+        .filter(node -> node.countingAsReady().findAny().isPresent())
         .ifPresent(node -> node.powerOff(ProcessTimers.EPOCH_NANOS + infrastructure.nowNanos()));
   }
 

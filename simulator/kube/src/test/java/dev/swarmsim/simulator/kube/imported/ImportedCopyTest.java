@@ -419,6 +419,18 @@ class ImportedCopyTest {
   }
 
   @Test
+  void podIsNotReadyOnceItsFirstProbeFails() {
+    start(
+        shop.edit(
+            "Pod", WEB_ON_W1, pod -> pod.withAnnotation(SimAnnotations.HEALTH, "readiness fails")));
+
+    stage.runTo(30 * Times.SECOND);
+
+    assertEquals(2, stage.facts().ready("default/web"));
+    assertFalse(Pods.isReady(pods(WEB_ON_W1).getFirst()));
+  }
+
+  @Test
   void importedIdOfAContainerLeadsToItsCopy() {
     start(shop);
     stage.runFor(Times.MINUTE);
