@@ -3,6 +3,7 @@ package dev.swarmsim.kubernetes.controller;
 import dev.swarmsim.kubernetes.api.ApiError;
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.api.ApiResult;
+import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.apiserver.Scales;
 import dev.swarmsim.kubernetes.control.CacheChange;
 import dev.swarmsim.kubernetes.control.Controller;
@@ -14,13 +15,16 @@ import dev.swarmsim.kubernetes.object.SelectorParser;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.table.AutoscalerTargets;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Scales the target of each horizontal pod autoscaler every 15 s, by the load of its pods. */
@@ -38,6 +42,11 @@ final class AutoscalerController implements Controller {
   }
 
   private final Memories<State> states = new Memories<>(ApiKind.AUTOSCALER, State::new);
+  private final Predicate<String> imported;
+
+  AutoscalerController(Predicate<String> imported) {
+    this.imported = imported;
+  }
 
   @Override
   public String name() {
@@ -60,6 +69,12 @@ final class AutoscalerController implements Controller {
   private void sync(Tree scaler, SyncPlan plan) {
     State state = states.of(scaler, plan);
     long now = plan.monotonicNanos();
+    BooleanSupplier holds = () -> holdsReplicas(scaler.key(), plan.objects());
+    if (state.status.isEmpty() && holds.getAsBoolean()) {
+      state.dueNanos = OptionalLong.of(now);
+      plan.pollAfter(PERIOD_NANOS, holds);
+      return;
+    }
     long due = state.dueNanos.orElse(now + PERIOD_NANOS);
     state.dueNanos = OptionalLong.of(due > now ? due : now + PERIOD_NANOS);
     plan.againAfter(state.dueNanos.getAsLong() - now);
@@ -73,6 +88,31 @@ final class AutoscalerController implements Controller {
         plan.setStatus(ApiKind.AUTOSCALER, scaler, round.scaler);
       }
     }
+  }
+
+  /**
+   * Returns whether an imported autoscaler has nothing to decide: its target is within the limits,
+   * and no load is stated for any of its metrics. It would measure none, and scale down.
+   */
+  private boolean holdsReplicas(String key, ObjectCache objects) {
+    Tree scaler = objects.find(ApiKind.AUTOSCALER, key).orElse(Tree.EMPTY);
+    if (!imported.test(scaler.uid())) {
+      return false;
+    }
+    Tree target = AutoscalerTargets.workload(scaler, objects);
+    long replicas = target.number("spec.replicas");
+    if (replicas == 0) {
+      return true;
+    } else if (replicas < scaler.number("spec.minReplicas")
+        || replicas > scaler.number("spec.maxReplicas")) {
+      return false;
+    }
+    var usage = new PodUsage(objects);
+    List<Tree> pods =
+        objects.selected(ApiKind.POD, scaler.namespace(), Selector.ofWorkload(target));
+    return scaler.trees("spec.metrics").stream()
+        .map(metric -> AutoscalerTargets.source(metric).text("name"))
+        .noneMatch(resource -> pods.stream().anyMatch(pod -> usage.isStated(pod, resource)));
   }
 
   /** One decision, which changes its copy of the autoscaler's status. */

@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.control.Controller;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The controllers of one controller manager. A new controller is one class and one row. */
@@ -14,12 +15,18 @@ public final class ControllerTable {
 
   private ControllerTable() {}
 
+  /** Creates those of a cluster that was not imported. */
+  public static List<Controller> create(boolean cloud) {
+    return create(cloud, _ -> false);
+  }
+
   /**
    * Creates them without any memory.
    *
    * @param cloud whether a service of the type LoadBalancer gets an address
+   * @param imported whether the object with a uid is from a real cluster, whose load is unknown
    */
-  public static List<Controller> create(boolean cloud) {
+  public static List<Controller> create(boolean cloud, Predicate<String> imported) {
     var controllers =
         new ArrayList<Controller>(
             List.of(
@@ -50,7 +57,7 @@ public final class ControllerTable {
                 new VolumeExpander(),
                 new AttachDetachController(),
                 new AssumedAttacher(),
-                new AutoscalerController(),
+                new AutoscalerController(imported),
                 new RoleAggregation(),
                 new TokenController()));
     if (cloud) {

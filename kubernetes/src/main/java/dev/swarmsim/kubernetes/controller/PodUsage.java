@@ -38,7 +38,7 @@ public final class PodUsage {
    * @param resource {@code cpu} or {@code memory}
    */
   public long millis(Tree pod, String resource) {
-    String key = resource.equals("cpu") ? SimAnnotations.CPU_LOAD : SimAnnotations.MEMORY_LOAD;
+    String key = annotation(resource);
     Tree workload = workload(pod);
     long load =
         SimAnnotations.load(pod, key)
@@ -56,6 +56,17 @@ public final class PodUsage {
                 pod.trees("spec.containers").getFirst().tree("resources.limits").value(resource))
             .millis();
     return limit > 0 ? Math.min(load, limit) : load;
+  }
+
+  /** Returns whether a pod or its workload has the annotation for a resource. */
+  boolean isStated(Tree pod, String resource) {
+    return resource.matches("cpu|memory")
+        && Stream.of(pod, workload(pod))
+            .anyMatch(one -> SimAnnotations.load(one, annotation(resource)).isPresent());
+  }
+
+  private static String annotation(String resource) {
+    return resource.equals("cpu") ? SimAnnotations.CPU_LOAD : SimAnnotations.MEMORY_LOAD;
   }
 
   private static boolean serves(Tree pod) {

@@ -1,6 +1,8 @@
 package dev.swarmsim.kubernetes.table;
 
+import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,5 +47,13 @@ public final class AutoscalerTargets {
         + "/"
         + source.tree("target").get(field)
         + unit;
+  }
+
+  /** Returns the workload that an autoscaler scales; empty if there is none of a built-in kind. */
+  public static Tree workload(Tree scaler, ObjectCache objects) {
+    Tree reference = scaler.tree("spec.scaleTargetRef");
+    return ApiKind.of(reference)
+        .flatMap(kind -> objects.find(kind, scaler.namespace(), reference.text("name")))
+        .orElse(Tree.EMPTY);
   }
 }

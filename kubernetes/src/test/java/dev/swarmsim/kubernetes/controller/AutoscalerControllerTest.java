@@ -34,7 +34,7 @@ class AutoscalerControllerTest {
   private static final String OTHER =
       "{type: Pods, pods: {metric: {name: qps}, target: {averageValue: '1'}}}";
 
-  private final Sync sync = new Sync(new AutoscalerController());
+  private final Sync sync = new Sync(new AutoscalerController(_ -> false));
 
   private static Tree scaler(String spec) {
     Tree defaults =

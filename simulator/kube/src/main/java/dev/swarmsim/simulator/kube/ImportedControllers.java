@@ -1,11 +1,10 @@
 package dev.swarmsim.simulator.kube;
 
-import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.control.CacheChange;
 import dev.swarmsim.kubernetes.control.Controller;
 import dev.swarmsim.kubernetes.control.SyncPlan;
+import dev.swarmsim.kubernetes.controller.ControllerTable;
 import dev.swarmsim.kubernetes.object.Owners;
-import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -15,28 +14,18 @@ import dev.swarmsim.simulator.kube.imported.StartingStore;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Adapts the controllers to an imported cluster, whose load and storage drivers are unknown. */
 record ImportedControllers(ClusterFile file, LongSupplier nowNanos) {
   /** The first leader has listed all objects by then, and no step has changed one. */
   private static final long START_NANOS = 3 * Times.SECOND;
 
-  private static final long RECHECK_NANOS = 15 * Times.SECOND;
-
   /** Returns the controllers of a controller manager of the copy. */
-  List<Controller> adapt(List<Controller> controllers) {
-    var adapted = new ArrayList<>(controllers);
-    adapted.replaceAll(one ->
-        one.name().equals("horizontal-pod-autoscaler")
-            ? new AwaitingLoad(one, byUid(ApiKind.AUTOSCALER))
-            : one);
+  List<Controller> create(boolean cloud) {
+    var adapted = new ArrayList<>(ControllerTable.create(cloud, file::hasUid));
     adapted.replaceAll(one ->
         one.name().equals("garbage-collector-controller")
             ? new Ignoring(
@@ -74,60 +63,6 @@ record ImportedControllers(ClusterFile file, LongSupplier nowNanos) {
         && change.before().isEmpty()
         && (change.kind() != ApiKind.POD
             || file.storeAt(ProcessTimers.EPOCH_NANOS).hasStatusOf(change.after()));
-  }
-
-  private Map<String, Tree> byUid(ApiKind kind) {
-    var objects = new TreeMap<String, Tree>();
-    file.capture().all(kind).forEach(object -> objects.put(object.uid(), object));
-    return objects;
-  }
-
-  /**
-   * Lets an imported autoscaler rest until a user changes it or states a load. It would otherwise
-   * measure no load, and scale down.
-   */
-  private record AwaitingLoad(Controller autoscalers, Map<String, Tree> imported)
-      implements Controller {
-    @Override
-    public String name() {
-      return autoscalers.name();
-    }
-
-    @Override
-    public void changed(CacheChange change, Consumer<String> enqueue) {
-      autoscalers.changed(change, enqueue);
-    }
-
-    @Override
-    public void sync(String key, SyncPlan plan) {
-      BooleanSupplier rests =
-          () ->
-              plan.objects()
-                  .find(ApiKind.AUTOSCALER, key)
-                  .filter(scaler -> rests(scaler, plan.objects()))
-                  .isPresent();
-      if (rests.getAsBoolean()) {
-        plan.pollAfter(RECHECK_NANOS, rests);
-      } else {
-        autoscalers.sync(key, plan);
-      }
-    }
-
-    private boolean rests(Tree scaler, ObjectCache objects) {
-      Tree reference = scaler.tree("spec.scaleTargetRef");
-      Tree target =
-          ApiKind.of(reference)
-              .flatMap(kind -> objects.find(kind, scaler.namespace(), reference.text("name")))
-              .orElse(Tree.EMPTY);
-      return scaler
-              .tree("spec")
-              .equals(imported.getOrDefault(scaler.uid(), Tree.EMPTY).tree("spec"))
-          && Stream.of(SimAnnotations.CPU_LOAD, SimAnnotations.MEMORY_LOAD)
-              .allMatch(load ->
-                  SimAnnotations.load(target, load)
-                      .or(() -> SimAnnotations.load(target.tree("spec.template"), load))
-                      .isEmpty());
-    }
   }
 
   /** Keeps some changes from a controller. */

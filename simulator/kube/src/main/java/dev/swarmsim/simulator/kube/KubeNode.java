@@ -70,11 +70,10 @@ public final class KubeNode implements NodeSoftware {
       Optional<ClusterFile> imported,
       Optional<PlaneStreams.Tools> staticPods) {
     List<Controller> controllers() {
-      List<Controller> all = ControllerTable.create(cloud);
       return watched(
           imported
-              .map(file -> new ImportedControllers(file, infrastructure::nowNanos).adapt(all))
-              .orElse(all));
+              .map(file -> new ImportedControllers(file, infrastructure::nowNanos).create(cloud))
+              .orElseGet(() -> ControllerTable.create(cloud)));
     }
 
     List<Controller> watched(List<Controller> controllers) {

@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.kube.plan;
 
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.table.AutoscalerTargets;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
@@ -13,6 +16,7 @@ import dev.swarmsim.simulator.plan.PlanWording;
 import dev.swarmsim.simulator.plan.Rollout;
 import dev.swarmsim.simulator.rehearsal.Runs;
 import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,10 +25,12 @@ import java.util.stream.Stream;
 /**
  * Words the plan of a kubectl command.
  *
+ * @param submitted the cluster when kubectl had ended
  * @param imports the sentences on what another import would settle
  */
 record KubePlanWording(
     KubeState before,
+    KubeState submitted,
     KubeState after,
     KubeUnknowns unknowns,
     List<String> assumed,
@@ -101,8 +107,22 @@ record KubePlanWording(
 
   @Override
   public List<String> caveats(Forecast forecast) {
-    return PlanAdvice.untried(
-        forecast.changes().stream().flatMap(change -> Forecast.shown(change).untried().stream()));
+    var sentences = new ArrayList<String>();
+    for (Tree scaler : submitted.objects().all(ApiKind.AUTOSCALER)) {
+      Tree workload = AutoscalerTargets.workload(scaler, submitted.objects());
+      int from = AutoscalerTargets.workload(scaler, before.objects()).count("spec.replicas");
+      int to = workload.count("spec.replicas");
+      int minimum = scaler.count("spec.minReplicas");
+      if (!workload.isEmpty() && to < Math.min(from, minimum)) {
+        sentences.add(
+            "%s falls from %s to %s, below its autoscaler's minimum of %s."
+                .formatted(workload.key(), from, Prose.count(to, "replica"), minimum));
+      }
+    }
+    sentences.addAll(
+        PlanAdvice.untried(
+            forecast.changes().stream().flatMap(one -> Forecast.shown(one).untried().stream())));
+    return sentences;
   }
 
   @Override

@@ -156,7 +156,7 @@ public final class KubePlanner {
         List.copyOf(unchanged),
         harms,
         List.copyOf(doubts),
-        new KubePlanWording(before, after, unknowns, assumed, custom.advice()),
+        new KubePlanWording(before, submitted, after, unknowns, assumed, custom.advice()),
         run);
   }
 

@@ -7,6 +7,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.kubernetes.table.AutoscalerTargets;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.PodState;
@@ -242,15 +243,10 @@ final class KubeQuiescence {
 
   /** Returns whether an autoscaler has yet to bring its workload within its limits. */
   private boolean willScale(Tree scaler) {
-    Tree target = scaler.tree("spec.scaleTargetRef");
-    return ApiKind.of(target)
-        .flatMap(kind -> probe.objects().find(kind, scaler.namespace(), target.text("name")))
-        .map(one -> one.number("spec.replicas"))
-        .filter(replicas ->
-            replicas > 0
-                && (replicas < scaler.number("spec.minReplicas")
-                    || replicas > scaler.number("spec.maxReplicas")))
-        .isPresent();
+    long replicas = AutoscalerTargets.workload(scaler, probe.objects()).number("spec.replicas");
+    return replicas > 0
+        && (replicas < scaler.number("spec.minReplicas")
+            || replicas > scaler.number("spec.maxReplicas"));
   }
 
   /**
