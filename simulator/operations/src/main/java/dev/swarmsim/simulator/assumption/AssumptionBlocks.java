@@ -69,7 +69,7 @@ public final class AssumptionBlocks {
     }
     settlement
         .likely()
-        .map(text -> withoutRepetition(text, advice))
+        .flatMap(text -> withoutRepetition(text, advice))
         .ifPresent(
             text -> blocks.add(new Block.Paragraph(Tone.WARNING, "Likely outcome: " + text)));
     long accepted = used.values().stream().mapToLong(List::size).sum();
@@ -88,15 +88,15 @@ public final class AssumptionBlocks {
   }
 
   /** Returns a likely outcome, unless it has only sentences that the verdict has too. */
-  private static String withoutRepetition(String likely, Advice advice) {
+  private static Optional<String> withoutRepetition(String likely, Advice advice) {
     List<String> said = Prose.sentences(advice.summary());
     List<String> own = Prose.sentences(likely.replace(Settlement.IF_TRUE, ""));
     if (!said.containsAll(own)) {
-      return likely;
+      return Optional.of(likely);
     }
     return own.containsAll(said)
-        ? "If these lines are true, nothing else goes wrong."
-        : "If these lines are true, the harm that is in doubt does not happen.";
+        ? Optional.of("If these lines are true, nothing else goes wrong.")
+        : Optional.empty();
   }
 
   /** Returns what to know before stating a line. The verdict has the doubt that it settles. */

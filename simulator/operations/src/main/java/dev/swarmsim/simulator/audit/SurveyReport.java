@@ -7,7 +7,6 @@ import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +30,7 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Accepted> accepte
   /**
    * Returns the section of the report.
    *
-   * @param withAccepted whether to list the accepted harms
+   * @param withAccepted whether to count the accepted harms
    * @param all whether each of them gets a line with its reason
    */
   List<Block> blocks(boolean withAccepted, boolean all) {
@@ -58,13 +57,8 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Accepted> accepte
   }
 
   private String acceptedText() {
-    return "Expected harm, which is no finding (--all has the details): "
-        + Prose.list(
-            accepted.keySet().stream()
-                .sorted(Comparator.comparing(id -> accepted.get(id).harm().kind()))
-                .map(id -> id + size(accepted.get(id).harm()))
-                .toList())
-        + ".";
+    return "Not reported: %s that a sound cluster has too; --all has the details."
+        .formatted(Prose.count(accepted.size(), "harm"));
   }
 
   /** Returns the section in one paragraph. */
@@ -79,14 +73,6 @@ record SurveyReport(List<Survey.Outcome> outcomes, Map<String, Accepted> accepte
                     Prose.count(outcomes.size() - skipped, "event"),
                     skipped == 0 ? "" : ", and left " + skipped + " to the rules",
                     accepted.isEmpty() ? "" : " " + acceptedText())));
-  }
-
-  private static String size(Harm harm) {
-    Harm.Extent extent = harm.extent();
-    if (harm.is(Harm.Kind.REPLICAS)) {
-      return " (" + extent.ready() + "/" + extent.desired() + ")";
-    }
-    return extent.gapNanos() == 0 ? "" : " (" + Prose.duration(extent.gapNanos()) + ")";
   }
 
   private Optional<String> events(Survey.Method method) {

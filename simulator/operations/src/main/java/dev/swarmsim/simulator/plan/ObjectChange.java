@@ -27,10 +27,16 @@ public record ObjectChange(
     Optional<Rollout> rollout,
     List<String> untried,
     boolean generatedName) {
+  private static final Pattern DIGEST = Pattern.compile("(@sha256:\\p{XDigit}{12})\\p{XDigit}{52}");
+
   /** Returns the change of an object that has no tasks or pods. */
   public static ObjectChange of(
       String kind, String name, Operation operation, List<Setting> settings) {
     return new ObjectChange(kind, name, operation, settings, Optional.empty(), List.of(), false);
+  }
+
+  static String withShortDigests(String text) {
+    return DIGEST.matcher(text).replaceAll("$1...");
   }
 
   /** Identifies the object in all runs. */
@@ -62,14 +68,11 @@ public record ObjectChange(
 
   /** A setting with its old and new value for display; empty where it is not set. */
   public record Setting(String name, Optional<String> before, Optional<String> after) {
-    private static final Pattern DIGEST =
-        Pattern.compile("(@sha256:\\p{XDigit}{12})\\p{XDigit}{52}");
-
     /** Returns the line in a diff, such as "~ replicas: 2 -> 4". */
     public String text() {
       String sign = before().isEmpty() ? "+ " : after().isEmpty() ? "- " : "~ ";
       return Stream.concat(before().stream(), after().stream())
-          .map(value -> value.isEmpty() ? "\"\"" : DIGEST.matcher(value).replaceAll("$1..."))
+          .map(value -> value.isEmpty() ? "\"\"" : withShortDigests(value))
           .collect(Collectors.joining(" -> ", sign + name() + ": ", ""));
     }
 

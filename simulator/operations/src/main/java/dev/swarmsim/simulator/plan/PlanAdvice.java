@@ -177,7 +177,10 @@ public final class PlanAdvice {
   /** Returns the sentence on images that nothing has run; none without such images. */
   public static List<String> untried(Stream<String> images) {
     var sentences = new ArrayList<String>();
-    addList(sentences, "Assumed to exist and start: ", images.distinct().sorted().toList());
+    addList(
+        sentences,
+        "Assumed to exist and start: ",
+        images.map(ObjectChange::withShortDigests).distinct().sorted().toList());
     return sentences;
   }
 }

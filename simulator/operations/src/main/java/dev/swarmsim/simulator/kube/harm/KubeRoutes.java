@@ -396,7 +396,7 @@ public final class KubeRoutes {
 
   /** Returns the judge of the later endpoints of a service, which is empty if it is new. */
   StrayEnds straysOf(Tree service) {
-    return new StrayEnds(state, service, allEnds(service).toList());
+    return new StrayEnds(state, unknowns, service, allEnds(service).toList());
   }
 
   /** Returns whether a port of a service leads to a pod that responds. */

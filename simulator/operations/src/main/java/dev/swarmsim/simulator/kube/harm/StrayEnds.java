@@ -6,7 +6,9 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
+import dev.swarmsim.simulator.kube.rehearsal.KubeUnknowns;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
  */
 final class StrayEnds {
   private final KubeState before;
+  private final KubeUnknowns unknowns;
 
   /** Empty if the service is new. */
   private final Tree oldService;
@@ -34,8 +37,9 @@ final class StrayEnds {
   /**
    * @param old the endpoints of all ports of the service before the change
    */
-  StrayEnds(KubeState before, Tree oldService, List<ServiceEnd> old) {
+  StrayEnds(KubeState before, KubeUnknowns unknowns, Tree oldService, List<ServiceEnd> old) {
     this.before = before;
+    this.unknowns = unknowns;
     this.oldService = oldService;
     this.old = samples(old);
     this.oldTargets = this.old.stream().map(ServiceEnd::target).collect(Collectors.toSet());
@@ -127,7 +131,12 @@ final class StrayEnds {
     String text =
         "it leads to the port %s, which the pods of %s do not declare as the earlier ones did"
             .formatted(end.target(), end.workload().label());
-    return Optional.of(doubtful(Harm.Reason.of(text), end));
+    Harm.Reason reason = doubtful(Harm.Reason.of(text), end);
+    unknowns.likelyHarm(
+        reason.doubt().orElseThrow(),
+        "Requests to the service %s fail. Change its targetPort %s; the new pods declare %s."
+            .formatted(oldService.key(), end.port(), Prose.list(end.declared())));
+    return Optional.of(reason);
   }
 
   private static Harm.Reason doubtful(Harm.Reason reason, ServiceEnd end) {

@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.plan.ObjectChange;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -52,6 +53,7 @@ final class CustomChanges {
   private final SequencedMap<String, CustomRoute> routes = new LinkedHashMap<>();
 
   private final List<ObjectChange> changes = new ArrayList<>();
+  private final Set<ObjectChange> doubted = new HashSet<>();
   private final List<String> unchanged = new ArrayList<>();
   private final List<DerivedSecret> secrets = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
@@ -239,6 +241,7 @@ final class CustomChanges {
       List<ObjectChange.Setting> settings,
       String clause) {
     changes.add(ObjectChange.of(noun(manifest), label(manifest), operation, settings));
+    doubted.add(changes.getLast());
     doubts.add(doubt(manifest.text("kind"), clause));
     if (command.matches("apply|create|replace|delete")) {
       follow(manifest, command.equals("delete") ? Tree.EMPTY : manifest);
@@ -367,6 +370,11 @@ final class CustomChanges {
 
   List<ObjectChange> changes() {
     return changes;
+  }
+
+  /** Returns the changes that have a doubt of their own; never iterated. */
+  Set<ObjectChange> doubted() {
+    return doubted;
   }
 
   List<String> unchanged() {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  *
  * @param submitted the cluster when kubectl had ended
  * @param imports the sentences on what another import would settle
+ * @param doubted the changes of custom resources, which the sentence on doubts already names
  */
 record KubePlanWording(
     KubeState before,
@@ -34,7 +36,8 @@ record KubePlanWording(
     KubeState after,
     KubeUnknowns unknowns,
     List<String> assumed,
-    List<String> imports)
+    List<String> imports,
+    Set<ObjectChange> doubted)
     implements PlanWording {
   /** kubectl may warn of each object, as when helm has created them. */
   private static final int MAX_WARNINGS = 3;
@@ -132,6 +135,6 @@ record KubePlanWording(
 
   @Override
   public List<String> unjudged(ObjectChange change) {
-    return UnjudgedSettings.of(change);
+    return doubted.contains(change) ? List.of() : UnjudgedSettings.of(change);
   }
 }

@@ -156,7 +156,8 @@ public final class KubePlanner {
         List.copyOf(unchanged),
         harms,
         List.copyOf(doubts),
-        new KubePlanWording(before, submitted, after, unknowns, assumed, custom.advice()),
+        new KubePlanWording(
+            before, submitted, after, unknowns, assumed, custom.advice(), custom.doubted()),
         run);
   }
 

@@ -5,6 +5,7 @@ import static dev.swarmsim.simulator.kube.advisor.Questions.harms;
 import static dev.swarmsim.simulator.kube.advisor.Questions.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
@@ -161,6 +162,14 @@ class CustomPlanTest {
     for (String value : List.of("hunter2", "hunter3", "hunter4", "734912", "support")) {
       assertFalse(text.contains(value), value);
     }
+  }
+
+  @Test
+  void summaryNamesAChangedResourceOnce() {
+    Advice advice = plan(copy(applied(ENTRANCE)), ENTRANCE.replace("hunter2", "hunter5"));
+
+    assertEquals("0 to add, 1 to change, 0 to remove.", advice.summary());
+    assertTrue(advice.verdict().contains("the custom resource Entrance"), advice.verdict());
   }
 
   @Test

@@ -10,8 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,6 +98,15 @@ class RouteAdviceTest {
   }
 
   @Test
+  void summaryShortensTheDigestOfANewImage() {
+    String digest = "@sha256:" + "0123456789abcdef".repeat(4);
+
+    String verdict = plan(copy(SHOP), SHOP.replace("api:1", "api" + digest)).verdict();
+
+    assertTrue(verdict.contains("start: example/api@sha256:0123456789ab..."), verdict);
+  }
+
+  @Test
   void rollingUpdateLeavesNoGap() {
     assertEquals(List.of(), harms(plan(copy(SHOP), SHOP.replace("api:1", "api:2"))));
   }
@@ -146,9 +157,16 @@ class RouteAdviceTest {
 
   @Test
   void podsThatStopDeclaringThePortAreInDoubt() {
-    Advice advice = plan(copy(SHOP), SHOP.replace("containerPort: 8080", "containerPort: 9090"));
+    KubeRehearsal copy = copy(SHOP);
+
+    Advice advice = plan(copy, SHOP.replace("containerPort: 8080", "containerPort: 9090"));
 
     assertEquals(List.of("route service default/front?"), harms(advice));
+    assertEquals(
+        Optional.of(
+            "Requests to the service default/front fail. Change its targetPort 8080; the new pods"
+                + " declare 9090/TCP."),
+        copy.assumptions().likelyHarm(advice.undecided()));
   }
 
   @Test

@@ -467,10 +467,18 @@ final class KubeAuditTest {
   }
 
   @Test
-  void gapOfASingleWorkerIsListedAndFailsNothing() throws Exception {
+  void gapOfASingleWorkerIsCountedAndFailsNothing() throws Exception {
     AuditReport report = check(applied(manifests("replicas: 1", "", "")));
     assertFalse(report.hasFinding(Severity.LOW));
-    assertTrue(report.advice("", id -> "").blocks().toString().contains("gap:default/web (5m"));
+    Advice advice = report.advice("", id -> "");
+    assertTrue(advice.blocks().toString().contains("Not reported: 1 harm that a sound cluster"));
+    assertTrue(
+        advice
+            .data()
+            .get("accepted")
+            .toString()
+            .matches(".*=gap, .*default/web.*seconds=3\\d\\d\\b.*"),
+        advice.data().get("accepted")::toString);
   }
 
   @Test
