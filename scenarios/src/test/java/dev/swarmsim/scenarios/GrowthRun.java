@@ -56,7 +56,11 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
      */
     NAMED,
     /** Standalone containers, each with a volume and a port, are run, listed and removed. */
-    STANDALONE
+    STANDALONE,
+    /** On Kubernetes, a deployment starts, and two workers and the leader crash. */
+    PODS,
+    /** The same, while a condition on the counts of its pods is watched. */
+    COUNTED
   }
 
   /**
@@ -165,8 +169,31 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
       case AWAITED -> script.each(tasks, "m2", "service create --name web# nginx");
       case NAMED -> named(script, tasks);
       case STANDALONE -> standalone(script, tasks);
+      case PODS, COUNTED -> {
+        return pods(workers, tasks, work == Work.COUNTED);
+      }
     }
     return script.text(workers);
+  }
+
+  private static String pods(int workers, int pods, boolean counted) {
+    String text =
+        """
+        scenario: 1
+        name: growth
+        cluster: {orchestrator: kubernetes, control-planes: 3, workers: %d}
+        steps:
+          - {at: 1m, kubectl: create deployment web --image nginx --replicas %d}
+          - {at: 3m, id: loss, crash: [w1, w2, leader]}
+        ends: 12m
+        """
+            .formatted(workers, pods);
+    String whole =
+        "running(web) == %d and updated(web) == ready(web) and ready(web) == replicas(web) and pending(web) == 0"
+            .formatted(pods);
+    return counted
+        ? text + "expect: {settles: [{after: loss, within: 8m, that: " + whole + "}]}"
+        : text;
   }
 
   private static void start(Script script, int tasks, String options) {

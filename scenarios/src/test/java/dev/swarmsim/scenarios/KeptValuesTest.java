@@ -232,10 +232,27 @@ class KeptValuesTest {
 
     while (run.step()) {
       Iterator<Object> kept = values.values().stream().map(Supplier::get).toList().iterator();
+      assertAnswersAreThoseOfEachNode(cluster, facts);
+      RecountedFacts.assertEqual(
+          cluster, workloads.subList(0, Math.min(workloads.size(), MAX_WORKLOADS)));
       discardKeptValues(cluster);
       values.forEach((name, value) ->
           assertEquals(
               value.get(), kept.next(), () -> name + " at " + run.stage().nowNanos() + " ns"));
+    }
+  }
+
+  /** The count for all nodes shares their work, and that for one node does not. */
+  private static void assertAnswersAreThoseOfEachNode(SimCluster cluster, List<Fact> facts) {
+    for (Fact fact : facts) {
+      if (fact instanceof Fact.Answers(int port, var everywhere)) {
+        assertEquals(
+            cluster.view().names().stream()
+                .mapToInt(node -> cluster.facts().answers(port, Optional.of(node)))
+                .sum(),
+            cluster.facts().answers(port, everywhere),
+            () -> fact + " at " + cluster.view().nowNanos() + " ns");
+      }
     }
   }
 

@@ -66,6 +66,19 @@ class LivePageTest {
   }
 
   @Test
+  void metricsHaveTheShareOfVisitorsThatMeetsNoHungContainer() {
+    try (ServedSwarm swarm = ServedSwarm.swarm(1, 0, 0, 0)) {
+      swarm.step("{docker: service create -d --name web --replicas 2 -p 8080:80 nginx}");
+      swarm.pass(10);
+      swarm.step("{hang: web.1}");
+
+      String metrics = swarm.control("GET", "/metrics").body();
+
+      assertTrue(metrics.contains("swarmsim_visitors_served_ratio{port=\"8080\"} 0.5\n"), metrics);
+    }
+  }
+
+  @Test
   void stateCanOmitTheCutLinksAmongWorkers() {
     try (ServedSwarm swarm = ServedSwarm.swarm(1, 2, 0, 0)) {
       swarm.step("{isolate: w1}");

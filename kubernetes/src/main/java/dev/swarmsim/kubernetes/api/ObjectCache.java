@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 public final class ObjectCache {
   /** The ways to find objects other than by key. */
   private enum Index {
+    NAME,
     OWNER,
     NODE,
     LABEL,
@@ -143,6 +144,11 @@ public final class ObjectCache {
   public Collection<Tree> in(ApiKind kind, String namespace) {
     // In the order of characters, '0' follows '/'.
     return byKey(kind).subMap(namespace + "/", namespace + "0").values();
+  }
+
+  /** Returns the objects of all namespaces that have a name. */
+  public Collection<Tree> named(ApiKind kind, String name) {
+    return indexed(kind, Index.NAME, name);
   }
 
   /** Returns the objects that have a reference to an owner. */
@@ -308,6 +314,7 @@ public final class ObjectCache {
       return List.of();
     }
     return switch (index) {
+      case NAME -> List.of(object.name());
       case NODE -> List.of(Pods.node(object));
       case STORAGE ->
           switch (object.text("kind")) {

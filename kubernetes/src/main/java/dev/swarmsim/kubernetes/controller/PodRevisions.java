@@ -36,6 +36,11 @@ public final class PodRevisions {
             .isPresent();
   }
 
+  /** Returns a key that is equal for pods for which {@link #isCurrent} is always the same. */
+  public static String of(Tree pod) {
+    return Owners.controller(pod).text("uid") + " " + pod.labels().value(TemplateHistory.HASH);
+  }
+
   private static Optional<Tree> owner(Tree object, ApiKind kind, ObjectCache objects) {
     Tree reference = Owners.controller(object);
     return objects

@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,6 +29,33 @@ public final class ServiceRoutes {
 
   /** An address and port to which a connection is forwarded. */
   public record Backend(String address, int port) {}
+
+  /**
+   * Which endpoints of a slice count.
+   *
+   * @param node the only node that they may be on; empty for any
+   */
+  public record Selection(String portName, String condition, String node) {
+    /** Returns the endpoints of a slice. */
+    public List<Backend> of(Tree slice) {
+      var backends = new ArrayList<Backend>();
+      for (Tree port : slice.trees("ports")) {
+        for (Tree one :
+            port.text("name").equals(portName) ? slice.trees("endpoints") : List.<Tree>of()) {
+          if (counts(one) && !one.texts("addresses").isEmpty()) {
+            backends.add(new Backend(one.texts("addresses").getFirst(), port.count("port")));
+          }
+        }
+      }
+      return backends;
+    }
+
+    private boolean counts(Tree endpoint) {
+      return !endpoint.isOff(condition)
+          && (!endpoint.isOff("conditions.ready") || endpoint.flag("conditions.terminating"))
+          && (node.isEmpty() || endpoint.text("nodeName").equals(node));
+    }
+  }
 
   private record Affinity(Backend backend, long untilNanos) {}
 
@@ -166,6 +194,20 @@ public final class ServiceRoutes {
         .orElse(List.of());
   }
 
+  /**
+   * Like {@link #published(int)}, with a list for each endpoint slice that has some.
+   *
+   * @param reader does what {@link Selection#of} does. Nodes share slices, so it may share its
+   *     lists
+   */
+  public List<List<Backend>> publishedBySlice(
+      int port, BiFunction<Selection, Tree, List<Backend>> reader) {
+    return published(
+            port,
+            (service, offered) -> bySlice(service, offered, "spec.externalTrafficPolicy", reader))
+        .orElse(List.of());
+  }
+
   private <T> Optional<T> published(int port, BiFunction<Tree, Tree, T> ofServiceAndPort) {
     for (Tree service : objects.all(ApiKind.SERVICE)) {
       for (Tree offered : service.trees("spec.ports")) {
@@ -186,31 +228,33 @@ public final class ServiceRoutes {
 
   /** Returns the ready endpoints of a service's port, on all nodes. */
   public List<Backend> ready(Tree service, Tree offered) {
-    return backends(service, offered, false, "conditions.ready");
+    var selection = new Selection(offered.text("name"), "conditions.ready", "");
+    return slices(service).flatMap(slice -> selection.of(slice).stream()).toList();
+  }
+
+  private List<Backend> backends(Tree service, Tree offered, String policy) {
+    return bySlice(service, offered, policy, Selection::of).stream().flatMap(List::stream).toList();
   }
 
   /** Returns the ready endpoints, or else those that still serve while they terminate. */
-  private List<Backend> backends(Tree service, Tree offered, String policy) {
-    boolean local = service.text(policy).equals("Local");
-    List<Backend> ready = backends(service, offered, local, "conditions.ready");
-    return ready.isEmpty() ? backends(service, offered, local, "conditions.serving") : ready;
-  }
-
-  private List<Backend> backends(Tree service, Tree offered, boolean local, String condition) {
-    return slices(service)
-        .flatMap(slice ->
-            slice.trees("ports").stream()
-                .filter(port -> port.text("name").equals(offered.text("name")))
-                .flatMap(port ->
-                    slice.trees("endpoints").stream()
-                        .filter(one ->
-                            !one.isOff(condition)
-                                && (!one.isOff("conditions.ready")
-                                    || one.flag("conditions.terminating"))
-                                && (!local || one.text("nodeName").equals(node)))
-                        .flatMap(one -> one.texts("addresses").stream().limit(1))
-                        .map(address -> new Backend(address, port.count("port")))))
-        .toList();
+  private List<List<Backend>> bySlice(
+      Tree service,
+      Tree offered,
+      String policy,
+      BiFunction<Selection, Tree, List<Backend>> reader) {
+    String only = service.text(policy).equals("Local") ? node : "";
+    for (String condition : List.of("conditions.ready", "conditions.serving")) {
+      var selection = new Selection(offered.text("name"), condition, only);
+      List<List<Backend>> found =
+          slices(service)
+              .map(slice -> reader.apply(selection, slice))
+              .filter(some -> !some.isEmpty())
+              .toList();
+      if (!found.isEmpty()) {
+        return found;
+      }
+    }
+    return List.of();
   }
 
   private Optional<Backend> choose(

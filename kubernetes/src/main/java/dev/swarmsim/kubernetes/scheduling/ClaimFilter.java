@@ -80,7 +80,7 @@ final class ClaimFilter {
   /** Returns why no node at all can take the pod. */
   Optional<String> obstacle() {
     for (Tree claim : claims) {
-      String subject = "persistentvolumeclaim \"" + claim.name() + "\" ";
+      String subject = NodeObstacle.CLAIM.text() + claim.name() + "\" ";
       if (claim.uid().isEmpty()) {
         return Optional.of(subject + "not found");
       } else if (claim.text("status.phase").equals("Lost")) {
@@ -93,11 +93,12 @@ final class ClaimFilter {
       }
     }
     if (unbound.stream().anyMatch(one -> !VolumeMatching.waitsForPod(one.claim(), objects))) {
-      return Optional.of("pod has unbound immediate PersistentVolumeClaims");
+      return Optional.of(NodeObstacle.UNBOUND_CLAIM.text());
     }
     return claims.stream()
         .filter(claim -> VolumeMatching.isBound(claim) && volume(claim).isEmpty())
-        .map(claim -> "persistentvolume \"%s\" not found".formatted(claim.text("spec.volumeName")))
+        .map(claim ->
+            NodeObstacle.LOST_VOLUME.text() + claim.text("spec.volumeName") + "\" not found")
         .findFirst();
   }
 
@@ -106,22 +107,20 @@ final class ClaimFilter {
     if (claims.isEmpty()) {
       return null;
     } else if (taken) {
-      return Refusal.resolvable(
-          "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
-              + " already in-use by another pod");
+      return Refusal.resolvable(NodeObstacle.EXCLUSIVE_CLAIM.text());
     } else if (exceedsLimit(node)) {
-      return Refusal.resolvable("node(s) exceed max volume count");
+      return Refusal.resolvable(NodeObstacle.VOLUME_LIMIT.text());
     }
     var reasons = new ArrayList<String>();
     if (!claims.stream().allMatch(claim -> VolumeMatching.isAt(volume(claim), node.node))) {
-      reasons.add("node(s) didn't match PersistentVolume's node affinity");
+      reasons.add(NodeObstacle.VOLUME_PLACE.text());
     }
     if (choices(node).entrySet().stream()
         .anyMatch(one -> one.getValue().isEmpty() && !isProvisionable(one.getKey(), node))) {
-      reasons.add("node(s) didn't find available persistent volumes to bind");
+      reasons.add(NodeObstacle.NO_VOLUME.text());
     }
     if (reasons.isEmpty() && !claims.stream().allMatch(claim -> isInZone(volume(claim), node))) {
-      reasons.add("node(s) had no available volume zone");
+      reasons.add(NodeObstacle.VOLUME_ZONE.text());
     }
     return reasons.isEmpty() ? null : new Refusal(reasons, false);
   }

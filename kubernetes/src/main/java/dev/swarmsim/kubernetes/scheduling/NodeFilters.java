@@ -101,15 +101,15 @@ final class NodeFilters {
 
   private Refusal firstRefusal(NodeLoad node) {
     if (node.cordoned && Nodes.toleration(spec, CORDON).isEmpty()) {
-      return Refusal.unresolvable("node(s) were unschedulable");
+      return Refusal.unresolvable(NodeObstacle.CORDON.text());
     } else if (!Nodes.tolerates(spec, node.taints)) {
-      return Refusal.unresolvable("node(s) had untolerated taint(s)");
+      return Refusal.unresolvable(NodeObstacle.TAINT.text());
     } else if (selective && !Nodes.isSelected(spec, node.node)) {
-      return Refusal.unresolvable("node(s) didn't match Pod's node affinity/selector");
+      return Refusal.unresolvable(NodeObstacle.SELECTOR.text());
     }
     for (PodHostPort port : demand.ports()) {
       if (node.ports.stream().anyMatch(port::conflictsWith)) {
-        return Refusal.resolvable("node(s) didn't have free ports for the requested pod ports");
+        return Refusal.resolvable(NodeObstacle.HOST_PORT.text());
       }
     }
     Refusal refusal = resources(node);
@@ -121,13 +121,13 @@ final class NodeFilters {
   private Refusal resources(NodeLoad node) {
     var reasons = new ArrayList<String>();
     if (node.pods.size() >= node.maxPods) {
-      reasons.add("Too many pods");
+      reasons.add(NodeObstacle.POD_LIMIT.text());
     }
     if (demand.cpuMillis() > Math.max(0, node.maxCpuMillis - node.cpuMillis)) {
-      reasons.add("Insufficient cpu");
+      reasons.add(NodeObstacle.RESOURCE.text() + "cpu");
     }
     if (demand.memoryBytes() > Math.max(0, node.maxMemoryBytes - node.memoryBytes)) {
-      reasons.add("Insufficient memory");
+      reasons.add(NodeObstacle.RESOURCE.text() + "memory");
     }
     boolean fitsAlone =
         demand.cpuMillis() <= node.maxCpuMillis && demand.memoryBytes() <= node.maxMemoryBytes;
@@ -135,7 +135,7 @@ final class NodeFilters {
       long room = node.allocatable(other.getKey()).units();
       fitsAlone &= other.getValue() <= room;
       if (other.getValue() > room - node.others.getOrDefault(other.getKey(), 0L)) {
-        reasons.add("Insufficient " + other.getKey());
+        reasons.add(NodeObstacle.RESOURCE.text() + other.getKey());
       }
     }
     return reasons.isEmpty() ? null : new Refusal(reasons, fitsAlone);

@@ -202,7 +202,7 @@ public final class PlacementModel {
         counts.keySet().stream()
             .sorted(Comparator.comparingInt(reason -> -counts.get(reason)))
             .toList(),
-        counts.containsKey("Too many pods") || best(weightless(demand)).isPresent());
+        counts.containsKey(NodeObstacle.POD_LIMIT.text()) || best(weightless(demand)).isPresent());
   }
 
   private static PodDemand weightless(PodDemand like) {

@@ -53,15 +53,13 @@ final class PodAffinity {
   Refusal refusal(NodeLoad node) {
     for (AffinityTerm term : attracting) {
       if (!node.hasLabel(term.key()) || (!first && companions.at(term.key(), node) == 0)) {
-        return Refusal.unresolvable("node(s) didn't match pod affinity rules");
+        return Refusal.unresolvable(NodeObstacle.AFFINITY.text());
       }
     }
     if (rivals.at(node) > 0) {
-      return Refusal.resolvable("node(s) didn't match pod anti-affinity rules");
+      return Refusal.resolvable(NodeObstacle.ANTI_AFFINITY.text());
     }
-    return repelling.at(node) > 0
-        ? Refusal.resolvable("node(s) didn't satisfy existing pods anti-affinity rules")
-        : null;
+    return repelling.at(node) > 0 ? Refusal.resolvable(NodeObstacle.REPELLED.text()) : null;
   }
 
   /** Returns 100 for the most attractive of some nodes, and 0 for the least attractive. */

@@ -20,7 +20,7 @@ import java.util.function.ToLongFunction;
  * count.
  */
 final class TopologySpread {
-  private static final String MISMATCH = "node(s) didn't match pod topology spread constraints";
+  private static final String MISMATCH = NodeObstacle.SPREAD.text();
   private static final String CONSTRAINTS = "spec.topologySpreadConstraints";
 
   /** The constraints of a pod that has none, but belongs to a service or a workload. */

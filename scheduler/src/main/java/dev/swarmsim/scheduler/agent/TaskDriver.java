@@ -171,7 +171,7 @@ final class TaskDriver {
       transition(nowNanos, TaskState.COMPLETE, "finished");
     } else {
       String detail = reason.isEmpty() ? "" : ": " + reason;
-      end(nowNanos, TaskState.FAILED, "task: non-zero exit (" + code + ")" + detail);
+      end(nowNanos, TaskState.FAILED, TaskError.EXIT + " (" + code + ")" + detail);
     }
   }
 

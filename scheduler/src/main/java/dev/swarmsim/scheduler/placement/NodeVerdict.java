@@ -33,6 +33,9 @@ public record NodeVerdict(
     int totalTasks,
     int failures,
     List<PortHolder> portHolders) {
+  /** The one filter whose refusal is a lack of room. A taken host port or a limit is none. */
+  public static final String RESOURCES = "resources";
+
   public NodeVerdict {
     refusals = List.copyOf(refusals);
     generic = Collections.unmodifiableSortedMap(new TreeMap<>(generic));

@@ -18,7 +18,7 @@ final class ResourceFilter implements Filter {
 
   @Override
   public String name() {
-    return "resources";
+    return NodeVerdict.RESOURCES;
   }
 
   @Override

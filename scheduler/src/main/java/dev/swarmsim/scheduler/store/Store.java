@@ -105,6 +105,11 @@ public final class Store implements StoreView {
     return tables.tasksOfNode(nodeId);
   }
 
+  /** Counts the tasks of a service, without visiting them. */
+  public TaskCounts taskCounts(String serviceId) {
+    return tables.taskCounts(serviceId);
+  }
+
   @Override
   public long replicas() {
     return tables.replicas();

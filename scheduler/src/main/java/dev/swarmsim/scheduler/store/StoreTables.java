@@ -5,7 +5,9 @@ import dev.swarmsim.scheduler.model.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Tables of all kinds and their indexes: tasks by service and by node, and the sum of replicas.
@@ -21,6 +23,9 @@ final class StoreTables implements StoreView {
 
   /** The indexes in use. Most stores are never read by slot, so that one is added on first use. */
   private final List<TaskIndex> indexes = new ArrayList<>(List.of(tasksByService, tasksByNode));
+
+  /** By service id; looked up only. Null until it is first used. */
+  private Map<String, TaskCounts> taskCounts;
 
   private long replicas;
 
@@ -81,6 +86,22 @@ final class StoreTables implements StoreView {
     return replicas;
   }
 
+  TaskCounts taskCounts(String serviceId) {
+    if (taskCounts == null) {
+      taskCounts = new TreeMap<>();
+      all(ObjectKind.TASK).forEach(task -> count(task, 1));
+    }
+    return taskCounts.getOrDefault(serviceId, TaskCounts.NONE);
+  }
+
+  private void count(Task task, int by) {
+    if (taskCounts != null) {
+      String service = task.getServiceId();
+      taskCounts.put(service, taskCounts(service).plus(task, by));
+      taskCounts.remove(service, TaskCounts.NONE);
+    }
+  }
+
   /** Inserts an object of a snapshot. */
   <T> void put(ObjectKind<T> kind, T object) {
     var _ = put(kind, kind.id(object), nameKey(kind, object), object);
@@ -101,6 +122,7 @@ final class StoreTables implements StoreView {
   <T> Optional<T> remove(ObjectKind<T> kind, String id) {
     Optional<T> before = table(kind).remove(id);
     if (before.isPresent() && kind == ObjectKind.TASK) {
+      count((Task) before.get(), -1);
       for (TaskIndex index : indexes) {
         index.deleted((Task) before.get());
       }
@@ -115,6 +137,10 @@ final class StoreTables implements StoreView {
   }
 
   private void indexTask(String id, Optional<Task> before, Task after) {
+    if (before.isPresent()) {
+      count(before.get(), -1);
+    }
+    count(after, 1);
     StoreRow<Task> entry = table(ObjectKind.TASK).entry(id);
     for (TaskIndex index : indexes) {
       if (before.isPresent()) {

@@ -3,6 +3,7 @@ package dev.swarmsim.server.control;
 import static dev.swarmsim.simulator.cluster.metrics.Exposition.label;
 
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.cluster.meter.Visitors;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
@@ -38,6 +39,7 @@ final class Metrics {
     metrics.time();
     metrics.checks();
     metrics.quorum();
+    metrics.visitors();
     stage.cluster().writeMetrics(stage.nodes(), metrics.out);
     if (stage.orchestrator().has(Capability.CONTAINERS)) {
       new EngineMetrics(stage, metrics.out).write();
@@ -110,5 +112,13 @@ final class Metrics {
         "gauge",
         "Whether a write would commit now.",
         stage.facts().writable() ? 1 : 0);
+  }
+
+  private void visitors() {
+    String name = "swarmsim_visitors_served_ratio";
+    out.family(name, "gauge", "Share of the requests to a published port that would be served.");
+    for (Visitors.OfPort port : new Visitors(stage.cluster()).read()) {
+      out.line(name, label("port", Integer.toString(port.port())), port.servedShare());
+    }
   }
 }

@@ -3,10 +3,12 @@ package dev.swarmsim.server.saved;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.Prose;
@@ -67,13 +69,28 @@ final class ScenarioTrial {
     return failures;
   }
 
-  /** Returns whether it has faults, and no expectation that depends on them. */
+  /** Returns whether it has faults, and only the state of its nodes depends on them. */
   boolean passesWithoutFaults() {
     List<Step> others =
         scenario.steps().stream().filter(step -> !(step.action() instanceof Fault)).toList();
+    Expectations all = scenario.expect();
+    var ofOthers = new ArrayList<>(all.at());
+    ofOthers.removeIf(end ->
+        end.that().facts().stream()
+            .anyMatch(fact -> fact instanceof Fact.Up || fact == Fact.Plain.MANAGERS_UP));
+    var rest =
+        new Expectations(
+            all.checks(),
+            all.always(),
+            all.never(),
+            ofOthers,
+            all.eventually(),
+            all.sometimes(),
+            all.history());
     return others.size() < scenario.steps().size()
         && session.violation.isEmpty()
-        && ScenarioRun.run(scenario.but().steps(others).build(), RunSettings.DEFAULT).held();
+        && ScenarioRun.run(scenario.but().steps(others).expect(rest).build(), RunSettings.DEFAULT)
+            .held();
   }
 
   private void run(long endNanos) {

@@ -1,22 +1,32 @@
 package dev.swarmsim.server.saved;
 
+import dev.swarmsim.simulator.cluster.NodeStates;
+import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Expectations;
+import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.expression.Condition;
+import dev.swarmsim.simulator.scenario.expression.Fact;
+import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.read.Vocabularies;
-import dev.swarmsim.simulator.verdict.DowntimeMeter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Derives expectations from a session: when writes were blocked, that they came back, when
- * workloads had too few ready, and how many units ran at the end. Leaders and placement are not
- * among them, because a campaign would then report every other seed as a failure.
+ * workloads had too few ready, and the end: the units that ran, were ready and were updated, and
+ * the nodes that a step touched. Leaders and placement are not among them, because a campaign would
+ * then report every other seed as a failure.
  */
 final class SeenExpectations {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -29,6 +39,9 @@ final class SeenExpectations {
 
   /** Covers the periods of heartbeats and probes, by which a shortage moves with the seed. */
   private static final long MAX_MARGIN_SECONDS = 15;
+
+  /** More nodes than these are only counted. */
+  private static final int MAX_NODES = 10;
 
   private SeenExpectations() {}
 
@@ -60,15 +73,9 @@ final class SeenExpectations {
     }
 
     var at = new ArrayList<Expectations.Moment>();
-    Set<String> placed = session.placement().keySet();
-    for (String workload : session.workloads()) {
-      int running = session.facts().running(Optional.of(workload), Optional.empty());
-      // No condition can name a static pod, or a service whose name was generated.
-      if (running > 0 || !placed.contains(workload)) {
-        names
-            .condition("running(" + workload + ") == " + running)
-            .ifPresent(that -> at.add(new Expectations.Moment(endNanos, that, 0)));
-      }
+    for (String text :
+        Stream.concat(workloadsAtEnd(session).stream(), nodesAtEnd(session).stream()).toList()) {
+      names.condition(text).ifPresent(that -> at.add(new Expectations.Moment(endNanos, that, 0)));
     }
     return new Expectations(
         List.of(),
@@ -80,17 +87,83 @@ final class SeenExpectations {
         Optional.empty());
   }
 
+  private static List<String> workloadsAtEnd(StageHistory session) {
+    Facts facts = session.facts();
+    var conditions = new ArrayList<String>();
+    Set<String> placed = session.placement().keySet();
+    for (String name : session.workloads()) {
+      int running = facts.running(Optional.of(name), Optional.empty());
+      // No condition can name a static pod, or a service whose name was generated.
+      if (running > 0 || !placed.contains(name)) {
+        conditions.add("running(%s) == %s".formatted(name, running));
+      }
+      if (facts.whyNoReplicas(name).isEmpty()
+          && facts.known(new Fact.Replicas(name)).isPresent()
+          && facts.known(new Fact.Updated(name)).isPresent()) {
+        conditions.add(
+            "ready(%s) == %s and updated(%s) == %s"
+                .formatted(name, facts.ready(name), name, facts.updated(name)));
+      }
+    }
+    return conditions;
+  }
+
+  private static List<String> nodesAtEnd(StageHistory session) {
+    // Whether the last command that named each touched node has drained it.
+    var drained = new LinkedHashMap<String, Boolean>();
+    for (SessionInput input : session.inputs) {
+      Action action = input.step.action();
+      if (action instanceof Fault) {
+        for (Target target : ActionTargets.of(action)) {
+          List<String> hit = target == Target.Group.ALL ? session.nodes() : target.names();
+          hit.forEach(node -> drained.putIfAbsent(node, false));
+        }
+      }
+      var drains = new ArrayList<>(ActionTargets.drained(action, session.nodes()));
+      // The drain of a real kubectl is saved as a cordon and the deletion of the node's pods.
+      ActionTargets.emptied(action, session.nodes()).stream()
+          .filter(session::hasNothingToDrain)
+          .forEach(drains::add);
+      ActionTargets.mentioned(action, session.nodes())
+          .forEach(node -> drained.put(node, drains.contains(node)));
+    }
+    Facts facts = session.facts();
+    var conditions = new ArrayList<String>();
+    if (drained.size() > MAX_NODES) {
+      conditions.add(
+          "up(managers) == %s and up(workers) == %s"
+              .formatted(facts.managersUp(), facts.workersUp()));
+      drained.values().removeIf(isDrained -> !isDrained);
+    }
+    drained.forEach((node, isDrained) -> {
+      var parts =
+          new ArrayList<>(List.of((facts.up(node) ? "up(%s)" : "not up(%s)").formatted(node)));
+      if (facts.known(new Fact.State(node)).isPresent()) {
+        parts.add("node(%s) == %s".formatted(node, NodeStates.word(facts.node(node))));
+        parts.add("role(%s) == %s".formatted(node, NodeStates.word(facts.role(node))));
+      }
+      if (isDrained) {
+        parts.add(
+            "running(on %s) == %s"
+                .formatted(node, facts.running(Optional.empty(), Optional.of(node))));
+      }
+      conditions.add(String.join(" and ", parts));
+    });
+    return conditions;
+  }
+
   private static List<Expectations.During> shortages(
       StageHistory session, Vocabulary names, long endNanos) {
     var always = new ArrayList<Expectations.During>();
-    for (DowntimeMeter.Period period : session.shortages(endNanos)) {
-      long seconds = (Math.min(endNanos, period.toNanos()) - period.fromNanos()) / SECOND_NANOS;
+    for (ShortPeriods.Period period : session.shortages(endNanos)) {
+      long firstNanos = Math.ceilDiv(period.fromNanos(), SECOND_NANOS) * SECOND_NANOS;
+      long seconds = Math.ceilDiv(Math.min(endNanos, period.toNanos()) - firstNanos, SECOND_NANOS);
       if (seconds < MIN_SHORTAGE_SECONDS) {
         continue;
       }
       long margin = Math.min(MAX_MARGIN_SECONDS, (seconds + 1) / 3);
-      long fromNanos = period.fromNanos() + margin * SECOND_NANOS;
-      long toNanos = period.fromNanos() + (seconds - margin) * SECOND_NANOS;
+      long fromNanos = firstNanos + margin * SECOND_NANOS;
+      long toNanos = firstNanos + (seconds - margin) * SECOND_NANOS;
       String name = period.workload();
       names
           .condition("ready(" + name + ") " + (period.none() ? "== 0" : "< replicas(" + name + ")"))

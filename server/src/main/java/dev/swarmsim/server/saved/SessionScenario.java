@@ -40,7 +40,8 @@ import java.util.function.Function;
 public final class SessionScenario implements Journal {
   private static final int FIRST_ERROR = 400;
   private static final String UNTESTED =
-      "it also passes without its faults, so it has tested nothing of what they did";
+      "apart from the state of its nodes, it also passes without its faults, so it has tested"
+          + " nothing of what they did";
 
   /** The translators of an API, and the built-in client whose commands they write. */
   private record Api(String program, ClientCommands whole, ClientCommands masked) {}

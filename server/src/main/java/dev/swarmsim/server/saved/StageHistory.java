@@ -2,6 +2,8 @@ package dev.swarmsim.server.saved;
 
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.FaultInjected;
+import dev.swarmsim.simulator.cluster.meter.OutageMeter;
+import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
@@ -15,7 +17,6 @@ import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.expression.Facts;
-import dev.swarmsim.simulator.verdict.DowntimeMeter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -47,7 +48,7 @@ final class StageHistory implements ClusterObserver {
     }
   }
 
-  /** A sample costs more than an event, so only the last event in each such period is sampled. */
+  /** Of the changes in each such period, only the last one is kept. */
   private static final long SAMPLE_NANOS = 50_000_000;
 
   private static final int MAX_SHORTAGES = 100;
@@ -55,8 +56,8 @@ final class StageHistory implements ClusterObserver {
   private final SimStage stage;
   private final long bootNanos;
   private final long startNanos;
-  private final DowntimeMeter downtime;
-  private final List<DowntimeMeter.Period> shortages = new ArrayList<>();
+  private final ShortPeriods downtime;
+  private final List<ShortPeriods.Period> shortages = new ArrayList<>();
   private long activeNanos;
 
   final List<SessionInput> inputs = new ArrayList<>();
@@ -76,15 +77,10 @@ final class StageHistory implements ClusterObserver {
     this.bootNanos = stage.bootNanos();
     this.startNanos = nowNanos();
     this.activeNanos = startNanos;
-    this.downtime = new DowntimeMeter(stage, this::addShortage);
-    sample();
+    this.downtime = new ShortPeriods(stage.cluster(), bootNanos, this::addShortage);
+    OutageMeter.watchWrites(stage.cluster(), this::sample);
     stage.watchedBy(this);
     stage.commands().terminal().onLine(this::lineBegan);
-    stage.afterEachEvent(() -> {
-      if ((stage.nextNanos() - bootNanos) / SAMPLE_NANOS > nowNanos() / SAMPLE_NANOS) {
-        sample();
-      }
-    });
     stage
         .cluster()
         .infrastructure()
@@ -116,9 +112,9 @@ final class StageHistory implements ClusterObserver {
     return stage.beganNanos() - bootNanos;
   }
 
-  private void sample() {
+  private void sample(Optional<FactReason> obstacle) {
     stage.facts().leader().ifPresent(leader -> record(leaders, leader));
-    Optional<FactReason> obstacle = stage.cluster().writeObstacle();
+
     if (obstacle.isEmpty()) {
       record(writes, Writes.POSSIBLE);
     } else {
@@ -130,20 +126,20 @@ final class StageHistory implements ClusterObserver {
     }
   }
 
-  private void addShortage(DowntimeMeter.Period period) {
+  private void addShortage(ShortPeriods.Period period) {
     shortages.add(period);
     if (shortages.size() > MAX_SHORTAGES) {
       shortages.remove(
-          Collections.min(shortages, Comparator.comparingLong(DowntimeMeter.Period::nanos)));
+          Collections.min(shortages, Comparator.comparingLong(ShortPeriods.Period::nanos)));
     }
   }
 
   /**
    * Returns the longest periods in which a workload had too few ready, and those that still last.
    */
-  List<DowntimeMeter.Period> shortages(long endNanos) {
+  List<ShortPeriods.Period> shortages(long endNanos) {
     return Stream.concat(shortages.stream(), downtime.lasting(endNanos).stream())
-        .sorted(Comparator.comparingLong(DowntimeMeter.Period::fromNanos))
+        .sorted(Comparator.comparingLong(ShortPeriods.Period::fromNanos))
         .toList();
   }
 
@@ -250,6 +246,14 @@ final class StageHistory implements ClusterObserver {
           .ifPresent(engine -> engine.containers().forEach(one -> images.add(one.imageName())));
     }
     return images;
+  }
+
+  boolean hasNothingToDrain(String node) {
+    return stage.cluster().diagnosis().hasNothingToDrain(node);
+  }
+
+  List<String> nodes() {
+    return stage.names();
   }
 
   Facts facts() {

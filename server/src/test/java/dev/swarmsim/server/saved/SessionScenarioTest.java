@@ -11,6 +11,8 @@ import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the scenario of a session contains, and what it says about the rest. */
 class SessionScenarioTest {
@@ -52,6 +54,49 @@ class SessionScenarioTest {
     assertHas("never:\n    - {that: \"writable\", from: 21s,", saved.text());
     assertTrue(passes(saved.text()));
     assertFalse(passes(saved.text().replace("at: 20s", "at: 25s")));
+  }
+
+  @Test
+  void savedReleaseFailsIfItGetsStuck() throws ScenarioException {
+    String text =
+        new TypedSession(TypedSession.KUBERNETES, SEED)
+            .type("kubectl create deployment web --image shop:1 --replicas 2", PAUSE)
+            .type("kubectl set image deployment/web shop=shop:2", 3 * PAUSE)
+            .save(false)
+            .text();
+
+    assertTrue(passes(text));
+    assertFalse(passes(text + "images: {\"shop:2\": {missing: true}}"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--availability drain", "restart: "})
+  void savedSessionFailsWithoutAStepThatChangedANode(String step) throws ScenarioException {
+    String text =
+        swarm()
+            .type("docker service create -d --name web --replicas 6 nginx", PAUSE)
+            .type("docker node update --availability drain m2", PAUSE)
+            .type("{crash: m3}", 3 * PAUSE)
+            .type("{restart: m3}", 3 * PAUSE)
+            .save(false)
+            .text();
+
+    assertTrue(passes(text));
+    assertFalse(passes(text.replaceFirst(".*" + step + ".*\n", "")));
+  }
+
+  @Test
+  void nodeThatWasEmptiedByHandMustEndEmpty() throws ScenarioException {
+    String text =
+        new TypedSession(TypedSession.KUBERNETES, SEED)
+            .type("kubectl create deployment web --image nginx --replicas 6", PAUSE)
+            .type("kubectl cordon w1", PAUSE)
+            .type("kubectl delete pod --field-selector spec.nodeName=w1", 2 * PAUSE)
+            .save(false)
+            .text();
+
+    assertTrue(passes(text));
+    assertFalse(passes(text.replaceFirst(".*delete pod.*\n", "")));
   }
 
   @Test

@@ -19,6 +19,10 @@ import java.util.function.Supplier;
 public final class ChangeCounter {
 
   private final EventQueue queue;
+
+  /** The counter of the whole world, which may be this one. */
+  private final ChangeCounter world;
+
   private final long[] counts = new long[WorldPart.values().length];
 
   /** When the value that is being computed expires. It has no meaning between computations. */
@@ -26,16 +30,33 @@ public final class ChangeCounter {
 
   ChangeCounter(EventQueue queue) {
     this.queue = queue;
+    this.world = this;
+  }
+
+  private ChangeCounter(ChangeCounter world) {
+    this.queue = world.queue;
+    this.world = world;
+  }
+
+  /**
+   * Returns a new counter for one machine. Its reports count for the world too, but what it keeps
+   * outlasts the changes of other machines' {@link WorldPart#CONTAINERS}.
+   */
+  public ChangeCounter ofMachine() {
+    return new ChangeCounter(world);
   }
 
   /** Reports that a part may have changed. */
   public void report(WorldPart part) {
     counts[part.ordinal()]++;
+    if (!world.equals(this)) {
+      world.counts[part.ordinal()]++;
+    }
   }
 
   /** Lets the value that is being computed, if there is one, expire at a virtual time. */
   public void expireAt(long timeNanos) {
-    expiryNanos = Math.min(expiryNanos, timeNanos);
+    world.expiryNanos = Math.min(world.expiryNanos, timeNanos);
   }
 
   /** Returns whether a virtual time has come. If not, the value that asks expires then. */
@@ -49,9 +70,9 @@ public final class ChangeCounter {
 
   /** Runs an action, and returns when the first of the values that it has read expires. */
   long expiryOf(Runnable reading) {
-    expiryNanos = Long.MAX_VALUE;
+    world.expiryNanos = Long.MAX_VALUE;
     reading.run();
-    return expiryNanos;
+    return world.expiryNanos;
   }
 
   /**
@@ -95,7 +116,7 @@ public final class ChangeCounter {
     public T get() {
       long count = 0;
       for (WorldPart part : parts) {
-        count += counts[part.ordinal()];
+        count += (part == WorldPart.CONTAINERS ? counts : world.counts)[part.ordinal()];
       }
       if (count != countAtComputation || queue.nowNanos() >= ownExpiryNanos) {
         compute();
@@ -107,11 +128,11 @@ public final class ChangeCounter {
     }
 
     private void compute() {
-      long outerExpiryNanos = expiryNanos;
-      expiryNanos = Long.MAX_VALUE;
+      long outerExpiryNanos = world.expiryNanos;
+      world.expiryNanos = Long.MAX_VALUE;
       try {
         value = computation.get();
-        ownExpiryNanos = expiryNanos;
+        ownExpiryNanos = world.expiryNanos;
       } finally {
         expireAt(outerExpiryNanos);
       }

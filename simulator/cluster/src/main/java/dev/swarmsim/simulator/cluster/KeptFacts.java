@@ -21,6 +21,9 @@ import java.util.function.Supplier;
  */
 public abstract class KeptFacts implements Facts {
 
+  /** For how many ports a subclass keeps the parts of {@code answers}, each about 1 KiB a node. */
+  protected static final int MAX_KEPT_PORTS = 32;
+
   private static final long MAX_BYTES = 4 << 20;
 
   /** The size of an entry, without the names in its fact. */

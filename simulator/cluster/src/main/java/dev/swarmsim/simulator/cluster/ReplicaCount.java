@@ -6,4 +6,9 @@ public record ReplicaCount(int ready, int desired) {
   public ReplicaCount plus(ReplicaCount other) {
     return new ReplicaCount(ready + other.ready, desired + other.desired);
   }
+
+  /** Returns whether too few are ready. */
+  public boolean isShort() {
+    return ready < desired;
+  }
 }

@@ -117,6 +117,11 @@ public interface SimCluster {
     return new TreeMap<>();
   }
 
+  /** Returns the TCP ports of the stored services and workloads, in ascending order. */
+  default List<PublishedPort> publishedPorts() {
+    return List.of();
+  }
+
   /** Returns the settings of a workload that {@link #replicaCounts} names. */
   default Optional<WorkloadSetup> setupOf(String workload) {
     return Optional.empty();

@@ -32,6 +32,7 @@ import java.util.random.RandomGenerator;
  */
 public final class MachinePlatform implements ContainerPlatform {
   private final EventQueue queue;
+  private final ChangeCounter changes;
   private final TaskBehaviours workload;
   private final RandomStreams streams;
   private final ImageStore images = new ImageStore();
@@ -52,6 +53,7 @@ public final class MachinePlatform implements ContainerPlatform {
   public MachinePlatform(
       EventQueue queue, TaskBehaviours workload, RandomStreams streams, NodePlan plan) {
     this.queue = queue;
+    this.changes = queue.changes().ofMachine();
     this.workload = workload;
     this.streams = streams;
     this.plan = plan;
@@ -243,7 +245,7 @@ public final class MachinePlatform implements ContainerPlatform {
 
     @Override
     public ChangeCounter changes() {
-      return queue.changes();
+      return changes;
     }
 
     @Override
@@ -316,5 +318,10 @@ public final class MachinePlatform implements ContainerPlatform {
     public NodePlan plan() {
       return plan;
     }
+  }
+
+  /** Returns the counter to which this machine's containers and routes report. */
+  public ChangeCounter changes() {
+    return changes;
   }
 }

@@ -28,6 +28,7 @@ public final class StandaloneContainers {
   private final Map<String, Integer> countByImageId = new TreeMap<>();
   private final RandomGenerator names;
   private Listener listener = Listener.NONE;
+  private Runnable changed = () -> {};
   private boolean linksUsed;
   private int created;
 
@@ -76,6 +77,11 @@ public final class StandaloneContainers {
     listener = now;
   }
 
+  /** Sets the callback for each change of a container's state. It outlives the daemon. */
+  public void onChange(Runnable callback) {
+    changed = callback;
+  }
+
   /** Detaches the daemon's listener. */
   public void daemonGone() {
     listener = Listener.NONE;
@@ -115,7 +121,11 @@ public final class StandaloneContainers {
                 listener.onAutoRemove(container);
               }
             });
-    own.lifecycle().onChange(() -> active.update(own.lifecycle()));
+    own.lifecycle()
+        .onChange(() -> {
+          active.update(own.lifecycle());
+          changed.run();
+        });
     return own.create(platform.command(plan.task()))
         .thenApply(done -> {
           containers.put(own.container().id(), own);

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.imported;
 
+import dev.swarmsim.scheduler.agent.TaskError;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskSpec;
@@ -51,7 +52,8 @@ public final class NodeContents {
       // The error may have the image's name in another form.
       boolean lacking =
           status.getErr().equals(need.error())
-              || (need.equals(needs.getFirst()) && status.getErr().startsWith(NO_IMAGE));
+              || (need.equals(needs.getFirst())
+                  && TaskError.of(status.getErr()) == TaskError.NO_IMAGE);
       if (created || lacking) {
         present.computeIfAbsent(need, _ -> new HashMap<>()).put(task.getNodeId(), !lacking);
       }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.imported;
 
 import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.agent.TaskError;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Service;
@@ -82,7 +83,7 @@ final class ObservedBehaviours {
       jobNanos.put(key.serviceId(), ending.afterNanos());
     }
     String error = ending.status().getErr();
-    if (error.startsWith("No such image")) {
+    if (TaskError.of(error) == TaskError.NO_IMAGE) {
       missingImages.add(key.spec().getImage());
     }
     if (!error.isEmpty()) {
@@ -187,10 +188,10 @@ final class ObservedBehaviours {
               : exits;
     } else if (ending.status().getState() == TaskState.REJECTED) {
       creation = always(ending.status().getErr());
-    } else if (ending.status().getErr().endsWith("unhealthy container")) {
+    } else if (TaskError.of(ending.status().getErr()) == TaskError.UNHEALTHY) {
       health = Optional.of(Behaviour.Health.bad());
     } else if (ending.status().getErr().isEmpty()
-        || ending.status().getErr().startsWith("task: non-zero exit")) {
+        || TaskError.of(ending.status().getErr()) == TaskError.EXITED) {
       exits = exit(ending.afterNanos(), ending.status().getExitCode());
     } else {
       starting = always(ending.status().getErr().replaceFirst("^starting container failed: ", ""));

@@ -34,7 +34,7 @@ public final class PublicParts {
   private static final Pattern PROXY_LABEL =
       Pattern.compile("(?i)(traefik|com\\.df)\\.((.*\\.)?port=\\d{1,5}|enable=(true|false))");
   static final Pattern LOCAL_VOLUME =
-      Pattern.compile("type=(none|bind|tmpfs|ext4|xfs|btrfs)|o=r?bind");
+      Pattern.compile("type=(none|bind|tmpfs|ext4|xfs|btrfs|nfs4?)|o=r?bind");
 
   private final Set<String> services = new HashSet<>();
   private final Set<String> networks = new HashSet<>();

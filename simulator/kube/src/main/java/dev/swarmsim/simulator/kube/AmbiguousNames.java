@@ -8,8 +8,10 @@ import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -28,8 +30,11 @@ final class AmbiguousNames implements PlaneListener {
   private final KubeSoftware cluster;
   private final Set<String> reported = new TreeSet<>();
 
-  /** Names that were checked since the last new workload or pod; conditions are read very often. */
-  private final Set<String> checked = new TreeSet<>();
+  /**
+   * The names that conditions have used, each with the workloads that it matched. Conditions are
+   * read very often, so a name is checked again only when it may have a new match.
+   */
+  private final Map<String, Set<String>> checked = new TreeMap<>();
 
   AmbiguousNames(KubeSoftware cluster) {
     this.cluster = cluster;
@@ -37,15 +42,24 @@ final class AmbiguousNames implements PlaneListener {
 
   @Override
   public void committed(CommittedChange change) {
-    if (change.before().isEmpty() && KINDS.contains(change.kind())) {
-      checked.clear();
+    if (checked.isEmpty() || !change.before().isEmpty() || !KINDS.contains(change.kind())) {
+      return;
+    }
+    Tree created = change.object();
+    checked.remove(created.name());
+    checked.remove(created.key());
+    for (String name : change.kind() == ApiKind.POD ? PodHost.names(created) : List.<String>of()) {
+      String workload = created.namespace() + "/" + WorkloadName.of(name).name();
+      checked.computeIfPresent(name, (_, matches) -> matches.contains(workload) ? matches : null);
     }
   }
 
   /** Warns once for each name and its candidates. */
   void checkCondition(String name) {
-    if (checked.add(name)) {
-      warning(name, "conditions count them together")
+    if (!checked.containsKey(name)) {
+      SortedMap<String, List<String>> matches = matches(name);
+      checked.put(name, matches.keySet());
+      warning(name, matches, "conditions count them together")
           .filter(reported::add)
           .ifPresent(cluster.infrastructure()::addFinding);
     }
@@ -53,11 +67,12 @@ final class AmbiguousNames implements PlaneListener {
 
   /** Warns each time, because each step of a session shows only its own lines of the log. */
   void checkTarget(String name) {
-    warning(name, "the step selects from the pods of all of them")
+    warning(name, matches(name), "the step selects from the pods of all of them")
         .ifPresent(cluster.infrastructure()::addFinding);
   }
 
-  private Optional<String> warning(String text, String meaning) {
+  /** Returns the kinds of the objects that a name matches, by their namespace and name. */
+  private SortedMap<String, List<String>> matches(String text) {
     WorkloadName name = WorkloadName.of(text);
     var kindsByName = new TreeMap<String, List<String>>();
     for (ApiKind kind : KINDS) {
@@ -72,6 +87,12 @@ final class AmbiguousNames implements PlaneListener {
         }
       }
     }
+    return kindsByName;
+  }
+
+  private static Optional<String> warning(
+      String text, SortedMap<String, List<String>> kindsByName, String meaning) {
+    WorkloadName name = WorkloadName.of(text);
     if (kindsByName.size() > 1) {
       return Optional.of(
           name.ambiguity(

@@ -1,9 +1,7 @@
 package dev.swarmsim.simulator.kube;
 
-import dev.swarmsim.kubernetes.controller.PodRevisions;
 import dev.swarmsim.kubernetes.etcd.EtcdPeer;
 import dev.swarmsim.kubernetes.object.Conditions;
-import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.Effect;
@@ -17,6 +15,7 @@ import dev.swarmsim.simulator.kube.etcd.EtcdGroup;
 import dev.swarmsim.simulator.kube.etcd.EtcdGroups;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.node.PodHost;
+import dev.swarmsim.simulator.kube.node.PortAnswers;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.expression.Fact;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -45,6 +45,11 @@ final class KubeFacts extends KeptFacts {
   private final KubeSoftware cluster;
   private final Infrastructure infrastructure;
   private final Supplier<Optional<Quorum>> committing;
+
+  private final Map<Integer, PortAnswers> ports = new TreeMap<>();
+
+  /** Null until a fact needs it. */
+  private PodCensus census;
 
   KubeFacts(KubeSoftware cluster, Infrastructure infrastructure) {
     super(infrastructure.changes());
@@ -135,18 +140,22 @@ final class KubeFacts extends KeptFacts {
         .toList();
   }
 
-  private Stream<Tree> pods(String workload) {
+  PodCensus census() {
+    census = census == null ? new PodCensus(cluster) : census;
+    return census;
+  }
+
+  private int count(PodCensus.State state, String workload) {
     cluster.ambiguousNames().checkCondition(workload);
-    return cluster.objects().all(ApiKind.POD).stream()
-        .filter(pod -> Pods.isActive(pod) && PodHost.belongs(pod, workload));
+    return census().count(state, workload);
   }
 
   private Stream<Tree> named(String workload, List<ApiKind> kinds) {
     cluster.ambiguousNames().checkCondition(workload);
     WorkloadName given = WorkloadName.of(workload);
     return kinds.stream()
-        .flatMap(kind -> cluster.objects().all(kind).stream())
-        .filter(one -> one.name().equals(given.name()) && given.appliesTo(one.namespace()));
+        .flatMap(kind -> cluster.objects().named(kind, given.name()).stream())
+        .filter(one -> given.appliesTo(one.namespace()));
   }
 
   @Override
@@ -228,10 +237,7 @@ final class KubeFacts extends KeptFacts {
 
   @Override
   public int workers() {
-    return (int)
-        cluster.withRole(KubeNode.Role.WORKER).stream()
-            .filter(name -> node(name) != NodeState.NONE)
-            .count();
+    return census().workers();
   }
 
   @Override
@@ -275,9 +281,11 @@ final class KubeFacts extends KeptFacts {
   @Override
   public int running(Optional<String> service, Optional<String> node) {
     service.ifPresent(cluster.ambiguousNames()::checkCondition);
+    if (node.isEmpty()) {
+      return census().running(service);
+    }
     return (int)
-        names(node)
-            .flatMap(name -> host(name).sandboxes().stream())
+        host(node.get()).sandboxes().stream()
             .filter(one -> service.isPresent() || !one.isOfPlane())
             .filter(one -> PodHost.belongs(one.pod(), service.orElse("")) && one.runs())
             .count();
@@ -285,18 +293,13 @@ final class KubeFacts extends KeptFacts {
 
   @Override
   public int ready(String service) {
-    return (int) readyPods(service).count();
+    return count(PodCensus.State.READY, service);
   }
 
   @Override
   public int updated(String service) {
-    return (int)
-        readyPods(service).filter(pod -> PodRevisions.isCurrent(pod, cluster.objects())).count();
-  }
-
-  /** The stored status is not enough: a node that is off, or has no API, cannot correct it. */
-  private Stream<Tree> readyPods(String workload) {
-    return pods(workload).filter(new KubeReplicas(cluster)::isReady);
+    cluster.ambiguousNames().checkCondition(service);
+    return census().updated(service);
   }
 
   @Override
@@ -306,23 +309,27 @@ final class KubeFacts extends KeptFacts {
 
   @Override
   public int pending(String service) {
-    return (int) pods(service).filter(pod -> Pods.node(pod).isEmpty()).count();
+    return count(PodCensus.State.PENDING, service);
   }
 
   @Override
   public int unserved(String service) {
-    return (int)
-        pods(service).filter(pod -> !Pods.node(pod).isEmpty() && !pod.has("status.podIP")).count();
+    return count(PodCensus.State.UNSERVED, service);
   }
 
   @Override
   public int answers(int port, Optional<String> node) {
+    if (node.isEmpty()
+        && infrastructure.network().isIntact()
+        && (ports.containsKey(port) || ports.size() < MAX_KEPT_PORTS)) {
+      return ports.computeIfAbsent(port, _ -> new PortAnswers(cluster.network(), port)).count();
+    }
     return (int)
         names(node)
             .map(this::host)
             .filter(host ->
                 cluster.network().fromOutside(host, port).stream()
-                    .allMatch(Route.Open.class::isInstance))
+                    .allMatch(route -> route.get() instanceof Route.Open))
             .count();
   }
 

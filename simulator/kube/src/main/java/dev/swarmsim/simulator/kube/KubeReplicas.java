@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.kube;
 
-import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.cluster.ReplicaCount;
@@ -16,18 +15,8 @@ import java.util.TreeMap;
 
 /** The ready pods and the events of deployments, stateful sets and daemon sets. */
 public record KubeReplicas(KubeSoftware cluster) {
-  static final List<ApiKind> KINDS =
+  public static final List<ApiKind> KINDS =
       List.of(ApiKind.DEPLOYMENT, ApiKind.STATEFUL_SET, ApiKind.DAEMON_SET);
-
-  /** Returns whether an active pod is ready both in the API and on its machine. */
-  boolean isReady(Tree pod) {
-    return Pods.isReady(pod)
-        && cluster
-            .network()
-            .machine(Pods.node(pod))
-            .filter(host -> host.isReady(pod.uid()))
-            .isPresent();
-  }
 
   static int desired(Tree workload) {
     return workload.count("spec.replicas") + workload.count("status.desiredNumberScheduled");
@@ -40,13 +29,8 @@ public record KubeReplicas(KubeSoftware cluster) {
         counts.merge(workload.key(), new ReplicaCount(0, desired(workload)), ReplicaCount::plus);
       }
     }
-    for (Tree pod : cluster.objects().all(ApiKind.POD)) {
-      if (Pods.isActive(pod) && isReady(pod)) {
-        counts.computeIfPresent(
-            pod.namespace() + "/" + PodHost.workload(pod),
-            (key, count) -> count.plus(new ReplicaCount(1, 0)));
-      }
-    }
+    counts.replaceAll((key, count) ->
+        new ReplicaCount(cluster.census().count(PodCensus.State.READY, key), count.desired()));
     return counts;
   }
 

@@ -391,6 +391,10 @@ public final class KubeSoftware implements MachineSoftware {
         : all.filter(one -> one.host().name().equals(machineName(slot))).toList();
   }
 
+  PodCensus census() {
+    return facts.census();
+  }
+
   AmbiguousNames ambiguousNames() {
     return ambiguousNames;
   }

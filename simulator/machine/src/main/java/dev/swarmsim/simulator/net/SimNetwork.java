@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.time.LocalClock;
 import dev.swarmsim.simulator.time.RandomStreams;
 import dev.swarmsim.simulator.time.WorldPart;
 import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -36,6 +38,8 @@ public final class SimNetwork {
   private DeliveryListener deliveries = (timeNanos, from, to, bytes) -> {};
   private BiConsumer<String, String> newLinks = (from, to) -> {};
   private final PacketFilters filters = new PacketFilters(this::reportChange, this::portOpened);
+  private final List<BooleanSupplier> unappliedCuts = new ArrayList<>();
+  private int blockedLinks;
   private Optional<ConnectionFilter> connectionFilter = Optional.empty();
   private long connectionIds;
   private long channelIds;
@@ -88,6 +92,23 @@ public final class SimNetwork {
     deliveries.delivered(queue.nowNanos(), link.from, link.to, bytes);
   }
 
+  /** Adds a test of whether links are cut that are not in use, and so not blocked yet. */
+  public void mayBeCutIf(BooleanSupplier test) {
+    unappliedCuts.add(test);
+  }
+
+  /** Returns whether no link is blocked and no port is closed, so that all machines are alike. */
+  public boolean isIntact() {
+    return blockedLinks == 0
+        && filters.firewalls().isEmpty()
+        && unappliedCuts.stream().noneMatch(BooleanSupplier::getAsBoolean);
+  }
+
+  private void setBlocked(Link link, boolean blocked) {
+    blockedLinks += Boolean.compare(blocked, link.blocked);
+    link.blocked = blocked;
+  }
+
   /** Applies a partition to one direction: blocks traffic from one host to another. */
   public void block(String from, String to) {
     block(from, to, queue.nowNanos());
@@ -95,7 +116,7 @@ public final class SimNetwork {
 
   /** Blocks a direction that counts as blocked since an earlier time. */
   public void block(String from, String to, long sinceNanos) {
-    link(from, to).blocked = true;
+    setBlocked(link(from, to), true);
     link(from, to).cut = true;
     link(from, to).changedAtNanos = sinceNanos;
     reportChange();
@@ -104,7 +125,7 @@ public final class SimNetwork {
   /** Heals one direction and retransmits stalled bytes. */
   public void unblock(String from, String to) {
     link(from, to).cut = false;
-    link(from, to).blocked = link(from, to).filtered;
+    setBlocked(link(from, to), link(from, to).filtered);
     link(from, to).changedAtNanos = queue.nowNanos();
     reportChange();
     release(from, to);
@@ -122,7 +143,7 @@ public final class SimNetwork {
   public void filter(String from, String to, boolean filtered) {
     Link link = link(from, to);
     link.filtered = filtered;
-    link.blocked = filtered || link.cut;
+    setBlocked(link, filtered || link.cut);
     reportChange();
     if (!link.blocked) {
       release(from, to);

@@ -112,12 +112,12 @@ public final class Forecast {
   }
 
   /** Names the changes whose effect the copy cannot show, such as "service web (env)". */
-  List<String> unjudged() {
+  List<String> unjudged(boolean withDoubted) {
     var names = new ArrayList<String>();
     for (Runs<ObjectChange> same : changes) {
       ObjectChange change = shown(same);
       List<String> parts = worst.wording().unjudged(change);
-      if (!parts.isEmpty()) {
+      if (!parts.isEmpty() && (withDoubted || !worst.wording().hasOwnDoubt(change))) {
         names.add("%s %s (%s)".formatted(change.kind(), change.name(), String.join(", ", parts)));
       }
     }

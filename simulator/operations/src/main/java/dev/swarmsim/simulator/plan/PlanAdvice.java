@@ -152,7 +152,7 @@ public final class PlanAdvice {
     addList(sentences, "Interrupted: ", interrupted);
     addList(sentences, "", problems);
     sentences.addAll(wording.caveats(forecast));
-    addList(sentences, "Effect not judged: ", forecast.unjudged());
+    addList(sentences, "Effect not judged: ", forecast.unjudged(false));
     return sentences;
   }
 

@@ -37,7 +37,7 @@ final class PlanJson {
             .put(
                 "changes",
                 forecast.changes().stream().map(change -> change(change, forecast)).toList())
-            .put("unjudged", forecast.unjudged())
+            .put("unjudged", forecast.unjudged(true))
             .put("unchanged", forecast.unchanged())
 
             // These four are for PlanWording.remarks to fill in.

@@ -70,6 +70,11 @@ public interface PlanWording {
   /** Names the parts of a change whose effect the copy cannot show, such as "env". */
   List<String> unjudged(ObjectChange change);
 
+  /** Returns whether the verdict names a change as undecided, so that the summary need not. */
+  default boolean hasOwnDoubt(ObjectChange change) {
+    return false;
+  }
+
   /** Returns the sentences on what the import lacks, each after a space. */
   default String limits() {
     return "";

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.RunTable;
+import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.outage.KubeEventImport;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
@@ -19,7 +20,6 @@ import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.swarm.outage.SwarmEventImport;
 import dev.swarmsim.simulator.text.Prose;
-import dev.swarmsim.simulator.verdict.DowntimeMeter;
 import dev.swarmsim.simulator.verdict.RunVerdict;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
@@ -100,14 +100,14 @@ final class Replays {
 
   /** Returns for each workload the seconds with too few ready, and as "NAME none" with none. */
   static Map<String, Long> downtime(ScenarioRun run) {
-    var periods = new ArrayList<DowntimeMeter.Period>();
-    var meter = new DowntimeMeter(run.stage(), periods::add);
+    var periods = new ArrayList<ShortPeriods.Period>();
+    var meter = new ShortPeriods(run.stage().cluster(), 0, periods::add);
     while (run.step()) {
       // The meter observes each event.
     }
     periods.addAll(meter.lasting(run.stage().nowNanos()));
     var seconds = new TreeMap<String, Long>();
-    for (DowntimeMeter.Period period : periods) {
+    for (ShortPeriods.Period period : periods) {
       seconds.merge(period.workload(), Prose.seconds(period.nanos()), Long::sum);
       seconds.merge(
           period.workload() + " none",

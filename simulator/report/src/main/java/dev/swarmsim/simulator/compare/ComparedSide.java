@@ -1,321 +1,210 @@
 package dev.swarmsim.simulator.compare;
 
 import dev.swarmsim.raft.RaftConfig;
-import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
-import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.cluster.ReplicaCount;
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.meter.FirstStarts;
+import dev.swarmsim.simulator.cluster.meter.OutageMeter;
+import dev.swarmsim.simulator.cluster.meter.Visitors;
+import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
+import dev.swarmsim.simulator.diagnosis.FactReasons;
+import dev.swarmsim.simulator.scenario.expression.Fact;
+import dev.swarmsim.simulator.scenario.expression.WorkloadName;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
- * The rows and the {@link Outages} of one side of a comparison. It reads the recording that the
- * page draws, so that both orchestrators are measured in the same way. Its memory is bounded.
+ * Adds up the readings of the {@link OutageMeter} to the {@link Outages} of one side of a
+ * comparison, and writes their rows. The reasons are those of a failed condition.
  */
-final class ComparedSide implements DiagramRows.StateListener {
+final class ComparedSide {
+  /** Finding a reason visits all replicas, so it is followed by this pause for each of them. */
+  private static final long REASON_NANOS_PER_REPLICA = 5_000_000;
 
-  static final int MAX_ROWS = 5_000;
+  /** Nodes get new routes one by one, so a further share of a port gets a row only if it lasts. */
+  private static final long SHARE_NANOS = 500_000_000;
 
-  /** How many rows are searched for a repetition. */
-  private static final int REPETITION_WINDOW = 8;
+  /** The reasons that no other row shows. */
+  private static final Set<Kind> WITH_ROWS =
+      EnumSet.of(Kind.EXITED, Kind.CANNOT_START, Kind.UNPLACED, Kind.CONSTRAINED, Kind.NO_ROOM);
 
-  private static final double NANOS_PER_SECOND = 1e9;
+  private final SimCluster cluster;
+  private final SideRows rows;
+  private final FactReasons reasons;
+  private final long electionNanos;
+  private final OutageSum withoutWrites = new OutageSum();
+  private final OutageSum shortOfReplicas = new OutageSum();
+  private final OutageSum failing = new OutageSum();
+  private final FirstStarts workloads;
+  private final FirstStarts ports;
 
-  private static final Map<String, OutageCauses.Activity> UPDATES =
-      Map.of(
-          "updating", OutageCauses.Activity.UPDATE,
-          "paused", OutageCauses.Activity.PAUSED_UPDATE,
-          "rollback-started", OutageCauses.Activity.ROLLBACK,
-          "rollback-paused", OutageCauses.Activity.PAUSED_UPDATE);
+  /** The failing ports; looked up only. */
+  private final Map<String, Failing> failingPorts = new HashMap<>();
 
-  private final ComparisonRow.Side side;
-  private final long beganNanos;
-  private final TreeMap<Long, ComparisonRow> rows = new TreeMap<>();
-  private final OutageMeter withoutWrites = new OutageMeter();
-  private final OutageMeter shortOfReplicas = new OutageMeter();
-  private final OutageMeter failing = new OutageMeter();
-
-  /**
-   * How many containers each service has had, up to those that it should have now; looked up only.
-   */
-  private final Map<String, Long> reached = new HashMap<>();
-
-  /** The latest text about each subject; looked up only. */
-  private final Map<String, String> said = new HashMap<>();
-
-  private final Set<String> lacking = new TreeSet<>();
-  private final Set<String> jobs = new TreeSet<>();
-
-  /** The percentage of failing requests, for each port that has been served. */
-  private final Map<String, Long> ports = new TreeMap<>();
-
-  /** The workload behind each port at which requests fail; only its values are read. */
-  private final Map<String, String> failingWorkloads = new HashMap<>();
-
-  /** How many containers each service has; looked up only. */
-  private final Map<String, Long> running = new HashMap<>();
-
-  private final OutageCauses causes;
-  private Optional<String> blocked = Optional.empty();
-  private boolean leaderless;
-  private boolean hadLeader;
   private boolean hadPort;
-  private long omitted;
+  private boolean isStarting;
+  private long nextReasonNanos;
 
-  /**
-   * The rows of the current instant by subject, since one fault changes its machines one by one.
-   */
-  private final Map<String, String> current = new LinkedHashMap<>();
+  /** A percentage of failing requests, and the time from which it gets a row. */
+  private record Failing(long percent, long dueNanos) {}
 
-  private long nowNanos;
-
-  ComparedSide(
-      ComparisonRow.Side side, long beganNanos, RaftConfig raft, DiagramRecorder recorder) {
-    this.causes = new OutageCauses(side, raft);
-    this.side = side;
-    this.beganNanos = beganNanos;
-    recorder.listen(List.of("quorum", "service", "workload", "visits", "machine", "node"), this);
+  private ComparedSide(SimCluster cluster, SideRows rows, RaftConfig raft) {
+    this.cluster = cluster;
+    this.rows = rows;
+    this.workloads = new FirstStarts(cluster);
+    this.ports = new FirstStarts(cluster);
+    this.reasons = new FactReasons(cluster);
+    this.electionNanos = raft.electionTicks() * raft.tickNanos();
   }
 
-  @Override
-  public void changed(long micros, String kind, String key, Object value) {
-    advanceTo(beganNanos + micros * 1_000);
-    Map<?, ?> fields = value instanceof Map<?, ?> map ? map : Map.of();
-    switch (kind) {
-      case "quorum" -> quorum(fields);
-      case "service" -> service(key, fields);
-      case "workload" -> workload(key, value instanceof List<?> counts ? counts : List.of());
-      case "visits" -> visits(key, fields);
-      case "machine" -> causes.machine(nowNanos, key, Objects.equals(value, "up"));
-      default -> node(key, fields);
-    }
-    measure();
+  /** Starts to measure a cluster. */
+  static ComparedSide of(SimCluster cluster, SideRows rows, RaftConfig raft) {
+    var side = new ComparedSide(cluster, rows, raft);
+    OutageMeter.watchWritesAfterStart(cluster, side::writes);
+    OutageMeter.watchReplicas(cluster, side::replicas);
+    OutageMeter.watchVisitors(new Visitors(cluster), side::visitors);
+    return side;
   }
 
-  /** Reports what only the orchestrator's own objects show. */
-  void inform(long timeNanos, Consumer<OutageCauses> news) {
-    advanceTo(timeNanos);
-    news.accept(causes);
-    measure();
+  /** Returns a workload's name without its namespace, of which a twin has only one. */
+  static String shortName(String workload) {
+    return WorkloadName.of(workload).name();
   }
 
-  private void measure() {
-    long failingPercent = ports.values().stream().mapToLong(Long::longValue).sum();
-    if (lacking.isEmpty()) {
-      causes.replicasRecovered();
-    }
-    if (failingPercent == 0) {
-      causes.requestsRecovered();
-    }
-    withoutWrites.set(
-        nowNanos, leaderless || blocked.isPresent() ? 1 : 0, blocked.orElseGet(causes::ofWrites));
-    shortOfReplicas.set(
-        nowNanos, lacking.isEmpty() ? 0 : 1, lacking.isEmpty() ? "" : causes.ofReplicas());
-    failing.set(
-        nowNanos,
-        failingPercent / 100.0,
-        causes.ofRequests(
-            failingWorkloads.values().stream()
-                .anyMatch(name -> running.getOrDefault(name, 0L) == 0)));
+  private long nowNanos() {
+    return cluster.view().nowNanos();
   }
 
-  private void quorum(Map<?, ?> quorum) {
-    String leader = quorum.get("leader") instanceof String name ? name : "";
-    hadLeader |= !leader.isEmpty();
-    leaderless = hadLeader && leader.isEmpty();
-    causes.quorum(Objects.equals(quorum.get("writable"), true), !leader.isEmpty());
-    blocked = Optional.ofNullable(quorum.get("blocked")).map(clause -> "while " + clause);
-    if (blocked.isPresent()) {
-      say("quorum", "writes fail " + blocked.get(), true);
-    } else if (!leader.isEmpty()) {
-      say(
+  private void blame(OutageSum sum, FactReason reason) {
+    sum.setReason(reason, OutageWords.of(reason, cluster.orchestrator().words()));
+  }
+
+  private void writes(Optional<FactReason> obstacle) {
+    withoutWrites.setLevel(nowNanos(), obstacle.isPresent() ? 1 : 0);
+    if (obstacle.isEmpty()) {
+      String leader = cluster.facts().leader().orElse("a manager");
+      rows.sayAgain(nowNanos(), "quorum", leader + " leads, and writes work");
+    } else if (obstacle.get().kind() == Kind.NO_LEADER) {
+      String timeout = "its election timeout is " + ComparisonSummary.time(electionNanos);
+      blame(withoutWrites, obstacle.get().quoting(timeout));
+      rows.say(nowNanos(), "quorum", "no leader: writes wait");
+    } else {
+      blame(withoutWrites, obstacle.get());
+      rows.say(
+          nowNanos(),
           "quorum",
-          leader + " leads, and writes work",
-          said.containsKey("quorum") || current.containsKey("quorum"));
-    } else if (hadLeader) {
-      say(
-          "quorum",
-          Objects.equals(quorum.get("writable"), true)
-              ? "no leader: writes wait"
-              : "no quorum: writes fail",
-          true);
+          obstacle.get().blocksDespiteQuorum()
+              ? "writes fail while " + obstacle.get().clause(cluster.orchestrator().words())
+              : "no quorum: writes fail");
     }
   }
 
-  private void service(String key, Map<?, ?> service) {
-    if (service.isEmpty()) {
-      said.remove("update " + key);
-      causes.activity(key, Optional.empty());
-      return;
-    }
-    String name = (String) service.get("name");
-    if (((String) service.get("mode")).endsWith("job")) {
-      jobs.add(name);
-    } else {
-      jobs.remove(name);
-    }
-    String update = (String) service.get("update");
-    if (side == ComparisonRow.Side.SWARM) {
-      causes.activity(key, Optional.ofNullable(UPDATES.get(update)));
-    }
-    if (side == ComparisonRow.Side.SWARM && !update.equals("unknown")) {
-      say("update " + key, "update of %s: %s".formatted(name, update.replace('-', ' ')), true);
-    } else if (update.equals("completed")) {
-      say("update " + key, "the rollout of %s is complete".formatted(name), true);
-    } else {
-      said.remove("update " + key);
-    }
-  }
-
-  private void workload(String name, List<?> counts) {
-    if (counts.isEmpty() || jobs.contains(name)) {
-      reached.remove(name);
-      running.remove(name);
-      lacking.remove(name);
-      said.remove("service " + name);
-    } else {
-      long desired = (Long) counts.get(0);
-      long containers = (Long) counts.get(2);
-      if (containers < Objects.requireNonNullElse(running.put(name, containers), 0L)) {
-        causes.replicasDropped(nowNanos);
-      }
-      long had = Math.min(desired, Math.max(containers, reached.getOrDefault(name, 0L)));
-      reached.put(name, had);
-      if (containers < had) {
+  private void replicas(SortedMap<String, ReplicaCount> counts) {
+    workloads
+        .retain(counts.keySet())
+        .forEach(name -> {
+          rows.forget(nowNanos(), "service " + name);
+          rows.forget(nowNanos(), "reason " + name);
+        });
+    var lacking = new ArrayList<String>();
+    isStarting = false;
+    counts.forEach((name, count) -> {
+      String subject = "service " + name;
+      // A global service wants no replica until its first task is created.
+      boolean whole = !count.isShort() && count.desired() > 0;
+      boolean started = workloads.hasStarted(name, count.ready(), whole);
+      if (!count.isShort()) {
+        rows.sayAgain(nowNanos(), subject, shortName(name) + " is whole again");
+        rows.forget(nowNanos(), "reason " + name);
+      } else if (started) {
         lacking.add(name);
-        say(
-            "service " + name,
-            name + (containers == 0 ? " has no container" : " is short of containers"),
-            true);
+        String state = count.ready() == 0 ? " has no ready replica" : " is short of ready replicas";
+        rows.say(nowNanos(), subject, shortName(name) + state);
       } else {
-        lacking.remove(name);
-        if (said.containsKey("service " + name) || current.containsKey("service " + name)) {
-          say("service " + name, name + " is whole again", said.containsKey("service " + name));
-        }
-      }
-    }
-  }
-
-  private void visits(String port, Map<?, ?> visits) {
-    if (visits.isEmpty()) {
-      ports.remove(port);
-      failingWorkloads.remove(port);
-      said.remove("port " + port);
-    } else if (visits.get("percent") instanceof Long percent
-        && (percent == 100 || ports.containsKey(port))) {
-      hadPort = true;
-      say(
-          "port " + port,
-          percent == 100
-              ? "port %s is served again".formatted(port)
-              : "port %s: %s %% of the requests fail".formatted(port, 100 - percent),
-          ports.containsKey(port));
-      if (100 - percent > Objects.requireNonNullElse(ports.put(port, 100 - percent), 0L)) {
-        causes.requestsDropped(nowNanos);
-      }
-      failingWorkloads.compute(
-          port, (key, old) -> percent < 100 ? (String) visits.get("workload") : null);
-    }
-  }
-
-  private void node(String id, Map<?, ?> node) {
-    if (node.isEmpty()) {
-      said.remove("node " + id);
-      return;
-    }
-    boolean down = node.get("status").equals("down");
-    causes.node((String) node.get("name"), down);
-    if (side != ComparisonRow.Side.SWARM) {
-      // The phases of Kubernetes say more about its nodes.
-      return;
-    } else if (down) {
-      say("node " + id, node.get("name") + " is Down", true);
-    } else if (node.get("status").equals("ready") && said.containsKey("node " + id)) {
-      say("node " + id, node.get("name") + " is Ready again", true);
-    }
-  }
-
-  /** Sets a subject's text. Without {@code news} it is only remembered. */
-  private void say(String subject, String text, boolean news) {
-    if (news) {
-      current.put(subject, text);
-    } else {
-      current.remove(subject);
-      said.put(subject, text);
-    }
-  }
-
-  private void advanceTo(long nanos) {
-    if (nanos > nowNanos) {
-      flush();
-      nowNanos = nanos;
-    }
-  }
-
-  private void flush() {
-    current.forEach((subject, text) -> {
-      if (!text.equals(said.put(subject, text))) {
-        add(new ComparisonRow(nowNanos, side, text, 1));
+        isStarting = true;
       }
     });
-    current.clear();
+    shortOfReplicas.setLevel(nowNanos(), lacking.isEmpty() ? 0 : 1);
+    if (lacking.isEmpty()) {
+      nextReasonNanos = 0;
+    } else if (cluster.infrastructure().changes().hasCome(nextReasonNanos)) {
+      long replicas = counts.values().stream().mapToLong(ReplicaCount::desired).sum();
+      nextReasonNanos = nowNanos() + replicas * REASON_NANOS_PER_REPLICA;
+      blameFor(lacking.getFirst());
+    }
   }
 
-  /** Adds a row about this side. */
-  void event(long timeNanos, String text) {
-    advanceTo(timeNanos);
-    add(new ComparisonRow(nowNanos, side, text, 1));
+  /** The first reason is the one that has to end first: a lost quorum comes before a lost node. */
+  private void blameFor(String workload) {
+    List<FactReason> found = reasons.of(new Fact.Ready(workload));
+    FactReason reason = found.isEmpty() ? Kind.STARTING.of(workload) : found.getFirst();
+    Optional<FactReason> election =
+        cluster.writeObstacle().filter(one -> one.kind() == Kind.NO_LEADER);
+    boolean local = reason.kind() == Kind.EXITED && cluster.diagnosis().restartsInPlace();
+    blame(shortOfReplicas, local ? reason : election.orElse(reason));
+    // Kubernetes' phases say the same in its own terms.
+    if (rows.side() == ComparisonRow.Side.SWARM) {
+      found.stream()
+          .filter(one -> WITH_ROWS.contains(one.kind()))
+          .findFirst()
+          .map(one -> one.quoting("").clause(cluster.orchestrator().words()))
+          .ifPresent(text -> rows.say(nowNanos(), "reason " + workload, text));
+    }
   }
 
-  /** Adds a row about a fault or a user's change. Later rows repeat no earlier one. */
-  void cause(long timeNanos, String text) {
-    advanceTo(timeNanos);
-    add(new ComparisonRow(timeNanos, ComparisonRow.Side.BOTH, text, 1));
-  }
-
-  /** Adds a row, or counts it if it repeats a recent one, as in a restart loop. */
-  private void add(ComparisonRow row) {
-    int searched = 0;
-    for (Map.Entry<Long, ComparisonRow> entry : rows.descendingMap().entrySet()) {
-      ComparisonRow earlier = entry.getValue();
-      if (earlier.side() != side || row.side() != side || ++searched > REPETITION_WINDOW) {
-        break;
-      } else if (earlier.text().equals(row.text())) {
-        // The second occurrence keeps moving to the latest, so that the last row is always true.
-        boolean repeated = earlier.count() > 1;
-        if (repeated) {
-          rows.remove(entry.getKey());
-        }
-        row = new ComparisonRow(row.timeNanos(), side, row.text(), earlier.count() + 1);
-        break;
+  private void visitors(List<Visitors.OfPort> published) {
+    Set<String> subjects =
+        published.stream().map(one -> "port " + one.port()).collect(Collectors.toSet());
+    ports.retain(subjects).forEach(subject -> rows.forget(nowNanos(), subject));
+    failingPorts.keySet().retainAll(subjects);
+    var failures = new ArrayList<FactReason>();
+    double level = 0;
+    for (Visitors.OfPort one : published) {
+      String subject = "port " + one.port();
+      boolean whole = one.percent() == 100;
+      boolean started = ports.hasStarted(subject, one.servedShare(), whole);
+      hadPort |= started;
+      if (whole) {
+        failingPorts.remove(subject);
+        rows.sayAgain(nowNanos(), subject, subject + " is served again");
+      } else if (started) {
+        level += 1 - one.servedShare();
+        failures.addAll(one.failures());
+        reportFailing(subject, Math.max(1, Math.round(100 * (1 - one.servedShare()))));
       }
     }
-    rows.put(rows.isEmpty() ? 0 : rows.lastKey() + 1, row);
-    if (rows.size() > MAX_ROWS) {
-      rows.pollFirstEntry();
-      omitted++;
+    failing.setLevel(nowNanos(), level);
+    if (!failures.isEmpty()) {
+      blame(failing, FactReason.merged(failures).getFirst());
     }
   }
 
-  List<ComparisonRow> rows() {
-    flush();
-    return List.copyOf(rows.values());
-  }
-
-  long omittedRows() {
-    return omitted;
+  private void reportFailing(String port, long percent) {
+    Failing now = failingPorts.computeIfAbsent(port, _ -> new Failing(percent, 0));
+    if (now.percent != percent) {
+      now = new Failing(percent, nowNanos() + SHARE_NANOS);
+      failingPorts.put(port, now);
+    }
+    if (cluster.infrastructure().changes().hasCome(now.dueNanos)) {
+      rows.say(nowNanos(), port, "%s: %s %% of the requests fail".formatted(port, percent));
+    }
   }
 
   Outages outages(long nanos) {
     return new Outages(
-        withoutWrites.figure(nanos, 1),
-        shortOfReplicas.figure(nanos, 1),
-        Optional.of(failing.figure(nanos, NANOS_PER_SECOND)).filter(figure -> hadPort));
+        withoutWrites.figure(nanos, 1, false),
+        shortOfReplicas.figure(nanos, 1, isStarting),
+        hadPort
+            ? Optional.of(failing.figure(nanos, TimeUnit.SECONDS.toNanos(1), false))
+            : Optional.empty());
   }
 }

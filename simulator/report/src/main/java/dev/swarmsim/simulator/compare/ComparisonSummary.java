@@ -78,17 +78,24 @@ public record ComparisonSummary(Outages swarm, Outages kubernetes) {
         .toList();
   }
 
-  /** Returns one sentence on the measure in which the two differ most. */
+  /** Explains the measure in which the two differ most, or else the largest one. */
   public String sentence() {
     List<Gap> gaps = Stream.of(Measure.values()).flatMap(measure -> gap(measure).stream()).toList();
     return gaps.stream()
         .filter(Gap::matters)
         .max(Comparator.comparingDouble(Gap::difference))
         .map(Gap::sentence)
-        .orElse(
-            gaps.stream().allMatch(gap -> gap.more().amount() == 0)
-                ? "Neither has had an outage that these figures count."
-                : "The two differ by less than a tenth, or by less than 2 seconds or requests.");
+        .orElseGet(() -> alike(gaps));
+  }
+
+  private static String alike(List<Gap> gaps) {
+    return gaps.stream()
+        .filter(gap -> gap.more().amount() > 0)
+        .max(Comparator.comparingDouble(gap -> gap.measure().size(gap.more().amount())))
+        .map(gap ->
+            "The two differ by less than a tenth, or by less than 2 seconds or requests. %s %s."
+                .formatted(gap.worse(), gap.both()))
+        .orElse("Neither has had an outage that these figures count.");
   }
 
   private Optional<Gap> gap(Measure measure) {
@@ -117,7 +124,7 @@ public record ComparisonSummary(Outages swarm, Outages kubernetes) {
     }
 
     String sentence() {
-      String verb = measure == Measure.REQUESTS ? "lost" : "spent";
+
       if (less.open() && !more.open()) {
         return "%s has recovered and %s has not, so the figures for \"%s\" are not final."
             .formatted(worse, better, measure.label);
@@ -126,8 +133,13 @@ public record ComparisonSummary(Outages swarm, Outages kubernetes) {
           measure == Measure.REQUESTS
               ? "More requests failed on " + worse
               : "%s was %s for longer".formatted(worse, measure.label);
-      return "%s: it %s %s, while %s %s %s."
-          .formatted(claim, verb, causes(more), better, verb, causes(less));
+      return "%s: it %s.".formatted(claim, both());
+    }
+
+    /** Continues a sentence whose subject is the worse side. */
+    String both() {
+      String verb = measure == Measure.REQUESTS ? "lost" : "spent";
+      return "%s %s, while %s %s %s".formatted(verb, causes(more), better, verb, causes(less));
     }
 
     /** Names the largest causes, in the order in which they occurred. */

@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * The figures of one side of a comparison.
  *
- * @param withoutWrites nanoseconds without a leader that reaches its quorum
- * @param shortOfReplicas nanoseconds in which some service has lost containers, and has fewer than
- *     it should
+ * @param withoutWrites nanoseconds in which the fact {@code writable} is false
+ * @param shortOfReplicas nanoseconds in which some workload has too few ready replicas, after its
+ *     first start
  * @param failedRequests of one request a second to each published port; empty if no port was ever
  *     served
  */
@@ -35,7 +35,7 @@ public record Outages(
     }
   }
 
-  /** The part of a figure that has one of the {@link OutageCauses}. */
+  /** The part of a figure that has one reason, in {@link OutageWords}. */
   public record Portion(String cause, long amount) {}
 
   Outages completedBy(Outages later) {

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -47,7 +48,7 @@ final class PhaseTracker {
           KubernetesPhase.RECOVERED);
 
   private final KubeSoftware cluster;
-  private final ComparedSide timeline;
+  private final SideRows timeline;
   private final Map<String, PhaseSpan> current = new TreeMap<>();
   private final ArrayDeque<PhaseSpan> ended = new ArrayDeque<>();
   private final Map<String, PhaseSpan> found = new TreeMap<>();
@@ -55,9 +56,12 @@ final class PhaseTracker {
   /** The restarts of each workload's pods at the last poll; looked up only. */
   private final Map<String, Long> restarts = new HashMap<>();
 
+  /** The deployments whose rollout is not complete; looked up only. */
+  private final Set<String> rolling = new HashSet<>();
+
   private long spansFromNanos;
 
-  PhaseTracker(KubeSoftware cluster, ComparedSide timeline) {
+  PhaseTracker(KubeSoftware cluster, SideRows timeline) {
     this.cluster = cluster;
     this.timeline = timeline;
   }
@@ -85,7 +89,6 @@ final class PhaseTracker {
       }
     }
     found.values().forEach(this::enter);
-    timeline.inform(now, causes -> causes.phases(current.values()));
   }
 
   private void end(PhaseSpan span, long now) {
@@ -217,6 +220,13 @@ final class PhaseTracker {
     String subject = "rollout/" + deployment.name();
     String rollout = "the rollout of " + deployment.name();
     Tree progress = Conditions.find(deployment, "Progressing");
+    if (!progress.text("reason").equals("NewReplicaSetAvailable")) {
+      if (cluster.objects().ownedBy(ApiKind.REPLICA_SET, deployment.uid()).size() > 1) {
+        rolling.add(subject);
+      }
+    } else if (rolling.remove(subject)) {
+      timeline.event(cluster.nowNanos(), rollout + " is complete");
+    }
     if (deployment.number("status.updatedReplicas") >= deployment.number("status.replicas")) {
       return;
     }

@@ -4,11 +4,10 @@ import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
-import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
@@ -29,10 +28,10 @@ import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,11 +43,6 @@ public final class SwarmInput implements ClusterObserver, SwarmObserver {
 
   /** The most inputs that wait for a twin. */
   static final int MAX_INPUTS = 50_000;
-
-  /** Longer than the routing mesh needs to notice a failure. */
-  private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(7);
-
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private static final Pattern UNMATCHED =
       Pattern.compile(
@@ -83,7 +77,7 @@ public final class SwarmInput implements ClusterObserver, SwarmObserver {
   private final ScenarioSpec scenario;
   private final long beganNanos;
   private final DiagramRecorder recorder;
-  private final ComparedSide timeline;
+  private final SideRows timeline = new SideRows(ComparisonRow.Side.SWARM);
   private final Queue<Input> inputs = new ArrayDeque<>();
 
   /** By service id; looked up only. */
@@ -94,9 +88,9 @@ public final class SwarmInput implements ClusterObserver, SwarmObserver {
    */
   private final Map<String, String> nodeIds = new HashMap<>();
 
-  private SimCluster cluster;
+  private ComparedSide measured;
 
-  /** False in a session: it cannot skip, and its journal forbids events of an observer. */
+  /** False in a session, which cannot skip. */
   private boolean isRun;
 
   private boolean loaded;
@@ -109,9 +103,6 @@ public final class SwarmInput implements ClusterObserver, SwarmObserver {
     this.scenario = scenario;
     this.beganNanos = beganNanos;
     this.recorder = recorder;
-    this.timeline =
-        new ComparedSide(
-            ComparisonRow.Side.SWARM, beganNanos, scenario.settings().raft(), recorder);
   }
 
   /**
@@ -141,7 +132,7 @@ public final class SwarmInput implements ClusterObserver, SwarmObserver {
 
   @Override
   public void attached(SimCluster cluster) {
-    this.cluster = cluster;
+    measured = ComparedSide.of(cluster, timeline, scenario.settings().raft());
     SwarmCluster.of(cluster).watchedBy(this);
   }
 
@@ -157,8 +148,12 @@ public final class SwarmInput implements ClusterObserver, SwarmObserver {
     return recorder;
   }
 
-  ComparedSide timeline() {
+  SideRows timeline() {
     return timeline;
+  }
+
+  Outages outages(long nanos) {
+    return measured.outages(nanos);
   }
 
   /**
@@ -212,15 +207,6 @@ public final class SwarmInput implements ClusterObserver, SwarmObserver {
   @Override
   public void faultInjected(FaultInjected fault) {
     add(new Injected(fault.began().timeNanos(), fault, dataPathPort));
-    if (isRun && cluster.view().liveMembers().isEmpty()) {
-      // Without a manager the trace has no events, at which the recorder would read the routes.
-      for (long nanos = 0; nanos <= SETTLE_NANOS; nanos += POLL_NANOS) {
-        cluster
-            .infrastructure()
-            .queue()
-            .after(nanos, () -> recorder.pollIfDue(cluster.view().nowNanos()));
-      }
-    }
   }
 
   @Override
@@ -251,32 +237,43 @@ public final class SwarmInput implements ClusterObserver, SwarmObserver {
     }
     for (StoreEvent<?> event : commit.events()) {
       event.about(ObjectKind.CLUSTER).ifPresent(one -> clusterChanged(commit.timeNanos(), one));
-      event.about(ObjectKind.TASK).ifPresent(task -> taskChanged(commit.timeNanos(), task));
+
       event
           .about(ObjectKind.NODE)
           .ifPresent(node -> nodeChanged(commit.timeNanos(), node.before(), node.after()));
       event
           .about(ObjectKind.SERVICE)
           .ifPresent(service -> serviceChanged(commit.timeNanos(), service));
+      event.about(ObjectKind.NODE).ifPresent(node -> reportState(commit.timeNanos(), node));
+      event
+          .about(ObjectKind.SERVICE)
+          .ifPresent(service -> reportUpdate(commit.timeNanos(), service));
     }
   }
 
-  private void taskChanged(long timeNanos, StoreEvent<Task> event) {
-    Optional<OutageCauses.Activity> activity = event.after().flatMap(SwarmInput::activity);
-    if (!activity.equals(event.before().flatMap(SwarmInput::activity))) {
-      timeline.inform(timeNanos, causes -> causes.activity(event.object().getId(), activity));
+  private void reportState(long timeNanos, StoreEvent<Node> event) {
+    String subject = "node " + event.object().getId();
+    String host = event.object().getDescription().getHostname();
+    NodeStatus.State state = event.object().getStatus().getState();
+    if (event.after().isEmpty()) {
+      timeline.forget(timeNanos, subject);
+    } else if (state == NodeStatus.State.DOWN) {
+      timeline.say(timeNanos, subject, host + " is Down");
+    } else if (state == NodeStatus.State.READY) {
+      timeline.sayAgain(timeNanos, subject, host + " is Ready again");
     }
   }
 
-  private static Optional<OutageCauses.Activity> activity(Task task) {
-    if (task.getDesiredState().getNumber() > TaskState.RUNNING_VALUE) {
-      return Optional.empty();
-    } else if (task.getStatus().getState() == TaskState.PENDING
-        && !task.getStatus().getErr().isEmpty()) {
-      return Optional.of(OutageCauses.Activity.UNPLACED);
+  private void reportUpdate(long timeNanos, StoreEvent<Service> event) {
+    String subject = "update " + event.object().getId();
+    UpdateStatus.State state = event.object().getUpdateStatus().getState();
+    if (event.after().isEmpty() || state == UpdateStatus.State.UNKNOWN) {
+      timeline.forget(timeNanos, subject);
+    } else {
+      String name = ObjectKind.SERVICE.name(event.object());
+      String word = state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+      timeline.say(timeNanos, subject, "update of %s: %s".formatted(name, word));
     }
-    return Optional.of(OutageCauses.Activity.RESTART_DELAY)
-        .filter(delay -> task.getDesiredState() == TaskState.PREPARED);
   }
 
   /** Finds the changes of settings also where no command is seen, as in a session. */

@@ -61,7 +61,8 @@ public final class Twin {
   private final SimStage stage;
   private final KubeSoftware software;
   private final DiagramRecorder recorder;
-  private final ComparedSide timeline;
+  private final SideRows timeline = new SideRows(ComparisonRow.Side.KUBERNETES);
+  private final ComparedSide measured;
   private final PhaseTracker phases;
   private final TwinOperator operator;
   private final TwinTargets targets;
@@ -97,8 +98,7 @@ public final class Twin {
     this.recorder = new DiagramRecorder(swarm.beganNanos());
     stage.watchedBy(recorder);
     RaftConfig etcd = stage.view().member(stage.names().getFirst()).orElseThrow().config();
-    this.timeline =
-        new ComparedSide(ComparisonRow.Side.KUBERNETES, swarm.beganNanos(), etcd, recorder);
+    this.measured = ComparedSide.of(stage.cluster(), timeline, etcd);
     this.phases = new PhaseTracker(software, timeline);
     this.operator = new TwinOperator(stage, this::note);
     this.targets =
@@ -140,10 +140,6 @@ public final class Twin {
         .containers()
         .services()
         .forEach((name, behaviour) -> services.put(ServiceManifest.name(name), behaviour));
-    if (Stream.concat(services.values().stream(), scenario.containers().images().values().stream())
-        .anyMatch(behaviour -> behaviour.health().isPresent())) {
-      note("the scenario's \"health\" of a container has no effect on probes");
-    }
     if (scenario.network().datagrams().isPresent()) {
       note("etcd uses streams, so no message is lost, repeated or reordered");
     }
@@ -452,8 +448,12 @@ public final class Twin {
    */
   public Optional<ComparisonSummary> summary() {
     long now = stage.nowNanos();
-    return Optional.of(new ComparisonSummary(swarm.timeline().outages(now), timeline.outages(now)))
+    return Optional.of(new ComparisonSummary(swarm.outages(now), measured.outages(now)))
         .filter(summary -> missed().isEmpty());
+  }
+
+  SimStage stage() {
+    return stage;
   }
 
   /** Returns the recording of the swarm. */
@@ -463,7 +463,7 @@ public final class Twin {
 
   /** Returns the comparison up to the twin's current time. The swarm may continue. */
   public KubernetesComparison comparison() {
-    return comparison(stage.nowNanos(), timeline.outages(stage.nowNanos()));
+    return comparison(stage.nowNanos(), measured.outages(stage.nowNanos()));
   }
 
   /**
@@ -477,13 +477,13 @@ public final class Twin {
     runTo(endNanos);
     // The forecast is played in full, even if the run was stopped within a skip.
     skipEndNanos = 0;
-    Outages atEnd = timeline.outages(endNanos);
+    Outages atEnd = measured.outages(endNanos);
     long busyNanos = endNanos;
     while (stage.nowNanos() < Math.min(busyNanos + QUIET_NANOS, endNanos + FORECAST_NANOS)) {
       play(stage.nowNanos() + Times.SECOND);
       busyNanos = phases.isSettled() && !operator.isBusy() ? busyNanos : stage.nowNanos();
     }
-    return comparison(endNanos, atEnd.completedBy(timeline.outages(stage.nowNanos())));
+    return comparison(endNanos, atEnd.completedBy(measured.outages(stage.nowNanos())));
   }
 
   private KubernetesComparison comparison(long endNanos, Outages outages) {
@@ -504,7 +504,7 @@ public final class Twin {
                 Comparator.comparingLong(ComparisonRow::timeNanos)
                     .thenComparing(ComparisonRow::side))
             .toList();
-    int surplus = Math.max(0, rows.size() - ComparedSide.MAX_ROWS);
+    int surplus = Math.max(0, rows.size() - SideRows.MAX_ROWS);
     return new KubernetesComparison(
         swarm.beganNanos(),
         endNanos,
@@ -512,7 +512,7 @@ public final class Twin {
         phases.spansFromNanos(),
         rows.subList(surplus, rows.size()),
         surplus + swarm.timeline().omittedRows() + timeline.omittedRows(),
-        swarm.timeline().outages(endNanos),
+        swarm.outages(endNanos),
         outages,
         notes(),
         missed());

@@ -186,31 +186,12 @@ final class DiagramMachines {
     }
   }
 
-  int containerCount() {
-    return containerCount;
-  }
-
-  /** Returns whether no link is cut, and the daemon runs on every machine that has power. */
-  boolean areInContact() {
-    return last.cut().isEmpty()
-        && last.machines().values().stream()
-            .allMatch(state ->
-                state == WorldChange.MachineState.UP || state == WorldChange.MachineState.OFF);
-  }
-
-  boolean hasPower(String name) {
-    return last.machines().getOrDefault(name, WorldChange.MachineState.OFF)
-        != WorldChange.MachineState.OFF;
-  }
-
-  boolean runs(String name, String service) {
-    return containers.getOrDefault(name, List.of()).stream()
-        .map(DiagramWorkloads::serviceOf)
-        .anyMatch(service::equals);
-  }
-
   void pollSoon() {
     nextPollNanos = Math.min(nextPollNanos, look.nowNanos() + POLL_NANOS / 5);
+  }
+
+  long nextPollNanos() {
+    return nextPollNanos;
   }
 
   boolean isPollDue(long timeNanos) {

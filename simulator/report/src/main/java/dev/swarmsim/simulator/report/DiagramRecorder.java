@@ -25,6 +25,7 @@ import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -56,6 +57,7 @@ public final class DiagramRecorder implements ClusterObserver {
   private QuorumTracker tracker;
   private Optional<FactReason> blocked = Optional.empty();
   private long lines;
+  private boolean hasUnreadContainers;
   private boolean hidesErrors;
   private boolean keepsScripts;
 
@@ -173,7 +175,7 @@ public final class DiagramRecorder implements ClusterObserver {
     visitors.poll();
   }
 
-  /** Reads containers and routes if they may have changed. Each event of the trace calls it. */
+  /** Reads the containers if they may have changed. Each event of the trace calls it. */
   public void pollIfDue(long timeNanos) {
     if (machines.isPollDue(timeNanos)) {
       pollMachines();
@@ -182,15 +184,21 @@ public final class DiagramRecorder implements ClusterObserver {
       machines.readUnread();
       workloads.flush();
     }
-    if (visitors.isDue(timeNanos)) {
-      rows.advanceTo(timeNanos);
-      visitors.poll();
+  }
+
+  /** Without a quorum, the trace may have no event for seconds after a container has ended. */
+  private boolean readContainers() {
+    if (hasUnreadContainers
+        && cluster.infrastructure().changes().hasCome(machines.nextPollNanos())) {
+      pollMachines();
     }
+    return true;
   }
 
   private void pollMachines() {
     rows.advanceTo(look.nowNanos());
     machines.poll();
+    hasUnreadContainers = false;
     writeQuorum(tracker.poll());
     machines.readDisks(tracker.quorum().voters());
     members.removeStopped(look);
@@ -207,8 +215,9 @@ public final class DiagramRecorder implements ClusterObserver {
     rows.set("orchestrator", "", cluster.orchestrator().name());
     store = cluster.drawOn(new Canvas());
     logs = new DiagramLogs(rows, store, cluster.orchestrator().words());
-    visitors = new DiagramVisitors(rows, look, store, machines);
+    visitors = new DiagramVisitors(rows, cluster, store);
     tracker = new QuorumTracker(look);
+    cluster.infrastructure().queue().instants().observe(this::readContainers);
     machines.changed(look.machines());
     writeQuorum(true);
     for (String node : look.names()) {
@@ -304,11 +313,6 @@ public final class DiagramRecorder implements ClusterObserver {
     members.removeStopped(look);
     writeQuorum(tracker.update());
     workloads.flush();
-    visitors.unsettle();
-    if (look.names().stream().noneMatch(machines::hasPower)) {
-      // No further event would cause a poll.
-      visitors.poll();
-    }
   }
 
   @Override
@@ -357,7 +361,7 @@ public final class DiagramRecorder implements ClusterObserver {
     @Override
     public void containersChanged() {
       machines.containersChanged();
-      visitors.unsettle();
+      hasUnreadContainers = true;
     }
 
     @Override
@@ -366,8 +370,9 @@ public final class DiagramRecorder implements ClusterObserver {
     }
 
     @Override
+    @Deprecated
     public void routesChanged() {
-      visitors.unsettle();
+      cluster.infrastructure().changes().report(WorldPart.CONTAINERS);
     }
 
     @Override

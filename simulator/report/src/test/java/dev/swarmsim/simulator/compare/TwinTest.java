@@ -399,11 +399,11 @@ class TwinTest {
         "crash: w1|Kubernetes was short of replicas for longer: it spent [45]# s noticing the loss"
             + " of w1 and 30# s giving w1 time to return, while Swarm spent ## s noticing the loss"
             + " of w1 and # s in the restart delay.",
-        "crash: [m1, w1]|More requests failed on Kubernetes: it lost ## by sending them to cp1 and"
-            + " w1, since it cannot change its routes without a quorum, while Swarm lost # by"
-            + " sending them to m1 and w1 until its routing mesh noticed the loss.",
-        "die: Shop_web.1|Swarm was short of replicas for longer: it spent # s in the restart delay,"
-            + " while Kubernetes spent .* s waiting for containers to run again.",
+        "crash: [m1, w1]|More requests failed on Kubernetes: it lost ## by sending them to w1,"
+            + " which had no power, while Swarm lost # by sending them to w1, which had no power.",
+        "die: Shop_web.1|Swarm was short of replicas for longer: it spent # s restarting containers"
+            + " of Shop_web that had exited, while Kubernetes spent .* s restarting containers of"
+            + " shop-web that had exited.",
         "explain: elections|Neither has had an outage.*"
       })
   void sentenceNamesTheCausesOfTheLargestDifference(String fault, String sentence)
@@ -421,6 +421,38 @@ class TwinTest {
 
     assertEquals(
         figure.amount(), figure.portions().stream().mapToLong(Outages.Portion::amount).sum());
+  }
+
+  @Test
+  void serviceThatNeverStartsIsShortAfterAMinute() throws ScenarioException {
+    KubernetesComparison comparison =
+        compare(
+            """
+            cluster: {managers: 1}
+            images: {"shop:1": {missing: true}}
+            steps: [{at: 10s, docker: service create -d --name web shop:1}]
+            ends: 100s
+            """);
+
+    for (Outages side : List.of(comparison.swarm(), comparison.kubernetes())) {
+      assertTrue(side.shortOfReplicas().open());
+      assertEquals(30.0 * SECOND, (double) side.shortOfReplicas().amount(), (double) SECOND);
+    }
+  }
+
+  @Test
+  void portInHostModeHasVisitorsOnBoth() throws ScenarioException {
+    KubernetesComparison comparison =
+        compare(
+            """
+            cluster: {managers: 1, workers: 1}
+            steps:
+              - {at: 10s, docker: "service create -d --name web --mode global -p mode=host,published=80,target=80 nginx"}
+              - {at: 30s, hang: web, for: 20s}
+            """);
+
+    assertEquals(20, comparison.swarm().failedRequests().orElseThrow().amount());
+    assertEquals(20, comparison.kubernetes().failedRequests().orElseThrow().amount());
   }
 
   @Test

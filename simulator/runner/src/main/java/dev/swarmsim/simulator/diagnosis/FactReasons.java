@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.diagnosis;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.SimCluster;
-import dev.swarmsim.simulator.cluster.VisitorPath;
+import dev.swarmsim.simulator.cluster.meter.Visitors;
 import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
@@ -22,10 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Finds why each fact has its present value, in a cluster of any orchestrator. */
-final class FactReasons {
-  /** Enough requests to a node to meet each of its backends in all but very large workloads. */
-  private static final int PREVIEWED_REQUESTS = 64;
-
+public final class FactReasons {
   /** What a container does because of its image or its settings. */
   private static final Set<Kind> OF_TEMPLATE =
       EnumSet.of(Kind.EXITED, Kind.CANNOT_START, Kind.NOT_READY);
@@ -34,6 +31,11 @@ final class FactReasons {
   private final ClusterView view;
   private final Facts facts;
   private final LeaderLoss leaderLoss;
+
+  /** Creates one that does not know how the latest leader has lost its leadership. */
+  public FactReasons(SimCluster cluster) {
+    this(cluster, new LeaderLoss(cluster.view()));
+  }
 
   FactReasons(SimCluster cluster, LeaderLoss leaderLoss) {
     this.cluster = cluster;
@@ -66,7 +68,8 @@ final class FactReasons {
     }
   }
 
-  private List<FactReason> of(Fact fact) {
+  /** Returns the reasons of one fact. For a shortfall, the one that has to end first is first. */
+  public List<FactReason> of(Fact fact) {
     return switch (fact) {
       case Fact.Plain plain -> ofPlain(plain);
       case Fact.Up(var node) ->
@@ -238,7 +241,10 @@ final class FactReasons {
     if (surplus > 0) {
       reasons.add(ofSurplus(workload));
     } else if (!missing.isEmpty()) {
-      return withRelease(FactReason.decisive(missing, reasons), workload);
+      boolean local =
+          cluster.diagnosis().restartsInPlace()
+              && missing.stream().allMatch(one -> one.kind() == Kind.EXITED);
+      return withRelease(FactReason.decisive(missing, local ? List.of() : reasons), workload);
     } else if (surplus < 0) {
       reasons.add(Kind.NOT_CREATED.of(workload));
     } else if (known) {
@@ -274,9 +280,10 @@ final class FactReasons {
   }
 
   private List<FactReason> ofUnitsOn(String node, Optional<String> workload) {
-    Optional<FactReason> contact = ofContact(node);
-    if (contact.isPresent()) {
-      return List.of(contact.get());
+    Optional<FactReason> held =
+        ofContact(node).or(() -> cluster.diagnosis().ofBlockedDrain(node, workload));
+    if (held.isPresent()) {
+      return List.of(held.get());
     }
     List<FactReason> ofAll = workload.map(this::ofWorkload).orElse(List.of());
     return only(Kind.AS_SPECIFIED, ofAll).isEmpty() ? ofAll : List.of(Kind.PLACED.of());
@@ -286,30 +293,10 @@ final class FactReasons {
     var reasons = new ArrayList<FactReason>();
     for (String node : nodes) {
       if (facts.answers(port, Optional.of(node)) == 0) {
-        reasons.add(ofRequest(node, port));
+        reasons.add(new Visitors(cluster).whyUnserved(node, port));
       }
     }
     return reasons.isEmpty() ? List.of(Kind.SERVED.of()) : reasons;
-  }
-
-  private FactReason ofRequest(String node, int port) {
-    if (!powered(node)) {
-      return Kind.MACHINE_OFF.of(node);
-    }
-    for (VisitorPath path : view.preview(node, port, 0, PREVIEWED_REQUESTS)) {
-      if (!path.served() && !view.names().contains(path.node())) {
-        return Kind.NOT_FORWARDED.of(node).quoting(path.failure());
-      } else if (!path.served()) {
-        return powered(path.node())
-            ? Kind.NOT_SERVED.of(path.node()).quoting(path.failure())
-            : Kind.ROUTED_TO_LOST_NODE.of(path.node());
-      }
-    }
-    return Kind.NOT_FORWARDED.of(node);
-  }
-
-  private boolean powered(String node) {
-    return cluster.infrastructure().machine(node).powered();
   }
 
   /** Returns the machine that a condition means, such as cp1 for m1. */

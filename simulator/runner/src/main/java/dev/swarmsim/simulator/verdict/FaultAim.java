@@ -30,6 +30,8 @@ final class FaultAim implements ClusterObserver {
 
   private Map<String, List<String>> initial = Map.of();
 
+  private boolean anyStep;
+
   FaultAim(SimStage stage) {
     this.stage = stage;
     stage.watchedBy(this);
@@ -37,6 +39,7 @@ final class FaultAim implements ClusterObserver {
 
   @Override
   public void faultBegan(FaultBegan step) {
+    anyStep = true;
     Action action = step.action();
     Map<String, List<String>> placement = stage.view().placement();
     initial = initial.isEmpty() ? placement : initial;
@@ -66,6 +69,10 @@ final class FaultAim implements ClusterObserver {
         : name;
   }
 
+  boolean hasSeenAStep() {
+    return anyStep;
+  }
+
   int hits(String workload) {
     return hit.getOrDefault(workload, 0);
   }
@@ -75,15 +82,10 @@ final class FaultAim implements ClusterObserver {
     return idle.values();
   }
 
-  /** Of a command, the result has all words, among which are its nodes. */
-  private static List<String> nodesOf(Action action) {
-    if (action instanceof Action.Command command) {
-      List<String> words = List.of(command.command().split("[\\s=/]+", -1));
-      return words.contains("drain") ? words : List.of();
-    }
+  private List<String> nodesOf(Action action) {
     return action instanceof Fault
         ? ActionTargets.of(action).stream().flatMap(target -> target.names().stream()).toList()
-        : List.of();
+        : ActionTargets.drained(action, stage.names());
   }
 
   /**

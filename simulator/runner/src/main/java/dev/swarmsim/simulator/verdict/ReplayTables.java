@@ -80,6 +80,12 @@ final class ReplayTables {
     var heading = new ArrayList<>(rows.getFirst());
     heading.set(0, title);
     rows.set(0, heading);
+    rows.add(
+        List.of(
+            "writes to the cluster",
+            "-",
+            Prose.duration(run.writes().downNanos()),
+            run.writes().lasts() ? "blocked" : "possible"));
     return new RunTable(rows, Set.of());
   }
 }

@@ -63,7 +63,9 @@ final class ReplayVerdict {
         .flatMap(RemedyVerdict::outage)
         .map(run -> ReplayTables.downtime(run, "without the remedy"))
         .ifPresent(events::tabulated);
-    if (scenario.replay().isPresent() || !own.comparison().shortages().isEmpty()) {
+    if (scenario.replay().isPresent()
+        || !own.comparison().shortages().isEmpty()
+        || own.writes().downNanos() > 0) {
       events.tabulated(
           ReplayTables.downtime(
               own, control.isPresent() ? "with the remedy" : "in the simulation"));

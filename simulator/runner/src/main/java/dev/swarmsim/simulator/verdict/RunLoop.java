@@ -284,4 +284,9 @@ final class RunLoop {
       case ExpectedVerdict.Fails(var signature) -> fails(result(marks, false), signature);
     };
   }
+
+  /** Returns whether the cluster has formed. Call it after {@link #begin}. */
+  boolean hasFormed() {
+    return bootstrap.formed().isDone();
+  }
 }

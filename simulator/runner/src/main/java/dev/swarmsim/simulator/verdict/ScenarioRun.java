@@ -85,6 +85,7 @@ public final class ScenarioRun {
   }
 
   private void begin(RunSettings settings) {
+    stage.watchedBy(new EmptyDrains(stage.cluster()));
     loop.begin(marks::formed);
     scenario.liveness().ifPresent(this::watchLiveness);
     if (settings.marks() || !scenario.expect().sometimes().isEmpty()) {
@@ -127,7 +128,7 @@ public final class ScenarioRun {
   }
 
   private void watchReplay(RunSettings settings) {
-    var watch = new SeenWatch(stage);
+    var watch = new SeenWatch(stage, loop::hasFormed);
     var verdict = new ReplayVerdict(scenario, stage, loop.ledger());
     closeReplay =
         () -> {

@@ -3,6 +3,8 @@ package dev.swarmsim.simulator.verdict;
 import dev.swarmsim.simulator.cluster.OutageComparison;
 import dev.swarmsim.simulator.cluster.WorkloadEvent;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
+import dev.swarmsim.simulator.cluster.meter.OutageMeter;
+import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.scenario.SeenEffect;
 import dev.swarmsim.simulator.scenario.expression.Sample;
@@ -14,10 +16,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
- * Observes what a run has of the entries under {@code seen}, and its downtime. Its times are
- * rounded up to whole seconds, like those of real events. {@link ReplayVerdict} judges the result.
+ * Observes what a run has of the entries under {@code seen}, and its downtime. Its times are whole
+ * seconds, like those of real events. {@link ReplayVerdict} judges the result.
  */
 final class SeenWatch {
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -26,19 +29,27 @@ final class SeenWatch {
   private final List<Watched> effects = new ArrayList<>();
   private final Map<String, OutageComparison.Shortage> shortages = new TreeMap<>();
   private final Set<String> failingAtStart = new TreeSet<>();
-  private final DowntimeMeter downtime;
+  private final ShortPeriods downtime;
   private final SeenEventWatch events;
   private final FaultAim aim;
+  private final BooleanSupplier formed;
+
+  /** When writes have last stopped; empty while they work. */
+  private Optional<Long> blockedSinceNanos = Optional.empty();
+
+  private long withoutWritesNanos;
 
   /**
    * What a whole run has shown.
    *
    * @param surplus its events that the real cluster did not have
+   * @param writes how long no write was possible, as its {@code downNanos}
    */
   record Observed(
       OutageComparison comparison,
       List<SeenEventWatch.Match> events,
       List<WorkloadEvent> surplus,
+      OutageComparison.Shortage writes,
       FaultAim aim) {}
 
   private static final class Watched {
@@ -53,8 +64,8 @@ final class SeenWatch {
       this.real = real;
     }
 
-    boolean saw(Sample sample, long nowNanos) {
-      if (sample.is(true) && !held) {
+    boolean saw(Sample sample, long nowNanos, boolean counts) {
+      if (counts && sample.is(true) && !held) {
         turnedTrue(Math.ceilDiv(nowNanos, SECOND_NANOS) * SECOND_NANOS);
       }
       held = sample.truth().orElse(held);
@@ -69,26 +80,50 @@ final class SeenWatch {
     }
   }
 
-  SeenWatch(SimStage stage) {
+  SeenWatch(SimStage stage, BooleanSupplier formed) {
+    this.formed = formed;
     this.stage = stage;
-    this.downtime = new DowntimeMeter(stage, period -> count(period, false));
+    this.downtime =
+        new ShortPeriods(stage.cluster(), stage.bootNanos(), period -> count(period, false));
     this.events = new SeenEventWatch(stage.cluster(), stage.scenario().seenEvents());
     this.aim = new FaultAim(stage);
+    OutageMeter.watchWritesAfterStart(
+        stage.cluster(), obstacle -> countWrites(obstacle.isPresent()));
     stage.scenario().seen().forEach(real -> effects.add(new Watched(real)));
     if (!effects.isEmpty()) {
-      // In the first second, an imported cluster only takes up its state.
-      stage.cluster().infrastructure().queue().instants().atEndOf(SECOND_NANOS, this::start);
+
+      stage.cluster().infrastructure().queue().instants().atEndOf(0, this::start);
     }
   }
 
   private void start() {
+    // What turns true while the cluster forms by itself is no effect of an outage.
+    BooleanSupplier counts = () -> aim.hasSeenAStep() || formed.getAsBoolean();
     for (Watched effect : effects) {
       ConditionWatch.start(
-          stage.cluster(), effect.real.that(), sample -> effect.saw(sample, stage.nowNanos()));
+          stage.cluster(),
+          effect.real.that(),
+          sample -> effect.saw(sample, stage.nowNanos(), counts.getAsBoolean()));
     }
   }
 
-  private void count(DowntimeMeter.Period period, boolean lasts) {
+  private void countWrites(boolean blocked) {
+    blockedSinceNanos.ifPresent(since -> withoutWritesNanos += stage.nowNanos() - since);
+
+    blockedSinceNanos = blocked ? Optional.of(stage.nowNanos()) : Optional.empty();
+  }
+
+  /** Rounds to whole seconds. What has happened takes at least one. */
+  private static OutageComparison.Shortage rounded(OutageComparison.Shortage exact) {
+    return new OutageComparison.Shortage(
+        exact.workload(), rounded(exact.shortNanos()), rounded(exact.downNanos()), exact.lasts());
+  }
+
+  private static long rounded(long nanos) {
+    return Math.max(Long.signum(nanos), (nanos + SECOND_NANOS / 2) / SECOND_NANOS) * SECOND_NANOS;
+  }
+
+  private void count(ShortPeriods.Period period, boolean lasts) {
     String name = period.workload();
     OutageComparison.Shortage sum =
         shortages.getOrDefault(name, new OutageComparison.Shortage(name, 0, 0, false));
@@ -99,7 +134,7 @@ final class SeenWatch {
             sum.shortNanos() + period.nanos(),
             sum.downNanos() + (period.none() ? period.nanos() : 0),
             lasts));
-    if (period.fromNanos() == SECOND_NANOS) {
+    if (period.fromNanos() == 0) {
       failingAtStart.add(name);
     }
   }
@@ -107,17 +142,20 @@ final class SeenWatch {
   /** Call it once, when the run has reached its end. */
   Observed close() {
     downtime.lasting(stage.nowNanos()).forEach(period -> count(period, true));
+    boolean blocked = !stage.facts().writable();
+    countWrites(blocked);
     List<OutageComparison.Row> rows =
         effects.stream()
             .map(effect -> new OutageComparison.Row(effect.real, effect.nearestNanos))
             .toList();
     List<SeenEventWatch.Match> matches = events.matches();
     return new Observed(
-        new OutageComparison(rows, List.copyOf(shortages.values())),
+        new OutageComparison(rows, shortages.values().stream().map(SeenWatch::rounded).toList()),
         matches,
         events.surplus().stream()
             .filter(event -> !failingAtStart.contains(event.workload()))
             .toList(),
+        rounded(new OutageComparison.Shortage("writes", 0, withoutWritesNanos, blocked)),
         aim);
   }
 }

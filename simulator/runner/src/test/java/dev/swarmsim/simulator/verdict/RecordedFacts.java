@@ -114,9 +114,9 @@ final class RecordedFacts {
   }
 
   /** Returns whether it turns from false to true at a time that, rounded up, is in a span. */
-  boolean turnsTrue(Formula formula, long from, long to) {
+  boolean turnsTrue(Formula formula, long since, long from, long to) {
     Truth known = Truth.UNKNOWN;
-    for (Map.Entry<Long, Truth> value : values(formula, SECOND, to).entrySet()) {
+    for (Map.Entry<Long, Truth> value : values(formula, since, to).entrySet()) {
       if (known == Truth.FALSE
           && value.getValue() == Truth.TRUE
           && value.getKey() > from - SECOND) {

@@ -188,11 +188,13 @@ class SecondEvaluatorTest {
         case "at" -> agree(second.always(formula, from, from), line, title);
         case "eventually" -> agree(second.eventually(formula, from, to), line, title);
         case "settles" -> agree(second.always(formula, to, end), line, title);
-        case "seen" ->
-            assertEquals(
-                second.turnsTrue(formula, 2 * from - to, to),
-                judgement(line).outcome() == Outcome.HELD,
-                title);
+        case "seen" -> {
+          // A turn counts once the cluster has formed. That is within the first second, and the
+          // second evaluator does not know when, so only a turn in that second may go either way.
+          boolean held = judgement(line).outcome() == Outcome.HELD;
+          assertEquals(
+              second.turnsTrue(formula, held ? 0 : SECOND, 2 * from - to, to), held, title);
+        }
         case "sometimes" ->
             assertEquals(
                 second.values(formula, 0, end).containsValue(Truth.TRUE),

@@ -25,6 +25,30 @@ public final class ActionTargets {
     return targets;
   }
 
+  /** Returns those of some nodes that a command has among its words. */
+  public static List<String> mentioned(Action action, List<String> nodes) {
+    return words(action).stream().filter(nodes::contains).distinct().toList();
+  }
+
+  /** Returns those of some nodes that a command drains by their names. */
+  public static List<String> drained(Action action, List<String> nodes) {
+    return words(action).contains("drain") ? mentioned(action, nodes) : List.of();
+  }
+
+  /** Returns those of some nodes that a command cordons, or whose pods it selects. */
+  public static List<String> emptied(Action action, List<String> nodes) {
+    List<String> words = words(action);
+    return words.contains("cordon") || words.contains("spec.nodeName")
+        ? mentioned(action, nodes)
+        : List.of();
+  }
+
+  private static List<String> words(Action action) {
+    return action instanceof Action.Command command
+        ? List.of(command.command().split("[\\s=/'\";]+", -1))
+        : List.of();
+  }
+
   /** Returns the action with each target replaced. */
   public static Action mapped(Action action, UnaryOperator<Target> change) {
     return retargeted(action, change.andThen(Optional::of)).orElseThrow();

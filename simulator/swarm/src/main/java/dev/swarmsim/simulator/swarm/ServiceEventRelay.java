@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.swarm;
 
+import dev.swarmsim.scheduler.agent.TaskError;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
@@ -43,7 +44,7 @@ record ServiceEventRelay(Consumer<WorkloadEvent> listener) implements SwarmObser
       report(commit, task.getServiceId(), task.getId(), "start", false);
     }
     if (exited && now != before) {
-      boolean unhealthy = task.getStatus().getErr().endsWith("unhealthy container");
+      boolean unhealthy = TaskError.of(task.getStatus().getErr()) == TaskError.UNHEALTHY;
       // The tasks of a restart loop are one replica.
       String slot = task.getSlot() > 0 ? Long.toString(task.getSlot()) : task.getNodeId();
       report(commit, task.getServiceId(), slot, unhealthy ? "unhealthy" : "die", true);

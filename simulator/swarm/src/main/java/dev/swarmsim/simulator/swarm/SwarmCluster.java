@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.ListableObjects;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.MachineAccess;
+import dev.swarmsim.simulator.cluster.PublishedPort;
 import dev.swarmsim.simulator.cluster.ReplicaCount;
 import dev.swarmsim.simulator.cluster.ScenarioWorkspace;
 import dev.swarmsim.simulator.cluster.SimCluster;
@@ -191,7 +192,7 @@ public final class SwarmCluster implements SimCluster {
 
   @Override
   public Diagnosis diagnosis() {
-    return new SwarmDiagnosis(world, this::store);
+    return new SwarmDiagnosis(world, () -> facts.store().map(StoreView.class::cast));
   }
 
   @Override
@@ -266,6 +267,11 @@ public final class SwarmCluster implements SimCluster {
   @Override
   public SortedMap<String, ReplicaCount> replicaCounts() {
     return facts.replicaCounts();
+  }
+
+  @Override
+  public List<PublishedPort> publishedPorts() {
+    return facts.publishedPorts();
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.Machines;
 import dev.swarmsim.simulator.world.traffic.IngressRouter;
+import dev.swarmsim.simulator.world.traffic.MeshAnswers;
 import dev.swarmsim.simulator.world.traffic.Visit;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,10 @@ public final class Mesh {
     this.machines = machines;
     this.gossip = gossip;
     this.router = new IngressRouter(gossip);
+  }
+
+  MeshAnswers answersAt(int port) {
+    return new MeshAnswers(machines, gossip, router, port);
   }
 
   IngressRouter router() {

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.world;
 
 import dev.swarmsim.scheduler.Networks;
+import dev.swarmsim.scheduler.agent.TaskError;
 import dev.swarmsim.scheduler.model.Network;
 import dev.swarmsim.scheduler.model.NetworkAttachment;
 import dev.swarmsim.scheduler.model.Task;
@@ -250,7 +251,7 @@ public final class Troubles {
 
   private static Optional<Trouble> ofTask(Machine machine, Task task) {
     String image = task.getSpec().getContainer().getImage();
-    if (task.getStatus().getErr().startsWith("No such image")
+    if (TaskError.of(task.getStatus().getErr()) == TaskError.NO_IMAGE
         && machine.containers().platform().registryAccess().missingManifest(image).isPresent()) {
       return Optional.of(ofPlatform("found no matching manifest for ", machine, image));
     }

@@ -5,29 +5,27 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Service;
-import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.scheduler.orchestrator.Outdated;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
+import dev.swarmsim.scheduler.store.TaskCounts;
 import dev.swarmsim.simulator.cluster.KeptFacts;
+import dev.swarmsim.simulator.cluster.PublishedPort;
 import dev.swarmsim.simulator.cluster.ReplicaCount;
 import dev.swarmsim.simulator.cluster.WorkloadSetup;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
-import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.host.RunningTasks;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.world.daemon.Daemon;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.CommittedState;
-import dev.swarmsim.simulator.world.node.Machine;
+import dev.swarmsim.simulator.world.traffic.MeshAnswers;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Supplies the facts for a scenario's conditions.
@@ -39,25 +37,15 @@ public final class WorldFacts extends KeptFacts {
   private final SimWorld world;
   private final WorldTargets targets;
 
-  /** The last counts by service name, since a condition may be evaluated after every event. */
-  private final Map<String, TaskCounts> counted = new HashMap<>();
+  private final Map<Integer, MeshAnswers> ports = new TreeMap<>();
 
-  private record TaskCounts(List<Task> tasks, int desired, int pending, int unserved) {
-    static TaskCounts of(List<Task> tasks) {
-      long desired =
-          tasks.stream().filter(task -> task.getDesiredState() == TaskState.RUNNING).count();
-      return new TaskCounts(
-          tasks, (int) desired, waiting(tasks, TaskState.PENDING), waiting(tasks, TaskState.NEW));
-    }
+  /** Null until a fact needs it. */
+  private UpdatedTasks updatedTasks;
 
-    private static int waiting(List<Task> tasks, TaskState state) {
-      return (int)
-          tasks.stream()
-              .filter(task -> task.getStatus().getState() == state)
-              .filter(task -> task.getDesiredState().getNumber() <= TaskState.RUNNING_VALUE)
-              .count();
-    }
-  }
+  /** The nodes whose workers were last counted, and that count. */
+  private List<Node> countedNodes = List.of();
+
+  private int countedWorkers;
 
   public WorldFacts(SimWorld world) {
     super(world.queue().changes());
@@ -144,13 +132,18 @@ public final class WorldFacts extends KeptFacts {
   @Override
   public int workers() {
     // As in docker node ls, a machine that has left or joined again keeps its old entry.
-    return store()
-        .map(store ->
-            (int)
-                store.all(ObjectKind.NODE).stream()
-                    .filter(node -> node.getRole() == NodeSpec.Role.WORKER)
-                    .count())
-        .orElseGet(() -> targets.workers().size());
+    return store().map(this::workersIn).orElseGet(() -> targets.workers().size());
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The store returns the same list until a node changes.
+  private int workersIn(Store store) {
+    List<Node> nodes = store.all(ObjectKind.NODE);
+    if (nodes != countedNodes) {
+      countedNodes = nodes;
+      countedWorkers =
+          (int) nodes.stream().filter(node -> node.getRole() == NodeSpec.Role.WORKER).count();
+    }
+    return countedWorkers;
   }
 
   @Override
@@ -205,29 +198,8 @@ public final class WorldFacts extends KeptFacts {
 
   @Override
   public int updated(String name) {
-    Optional<Service> service = service(name);
-    if (service.isEmpty()) {
-      return 0;
-    }
-    int updated = 0;
-    for (Machine machine : world.machines().all()) {
-      for (Container container : machine.containers().tasks().all()) {
-        boolean counts =
-            container.task().getServiceId().equals(service.get().getId())
-                && RunningTasks.isReady(container);
-        updated += counts && isCurrent(service.get(), container.task().getId()) ? 1 : 0;
-      }
-    }
-    return updated;
-  }
-
-  private boolean isCurrent(Service service, String taskId) {
-    Store store = store().orElseThrow();
-    return store
-        .get(ObjectKind.TASK, taskId)
-        .filter(task ->
-            !Outdated.isOutdated(service, task, store.get(ObjectKind.NODE, task.getNodeId())))
-        .isPresent();
+    updatedTasks = updatedTasks == null ? new UpdatedTasks(world) : updatedTasks;
+    return service(name).map(service -> updatedTasks.of(service, store().orElseThrow())).orElse(0);
   }
 
   @Override
@@ -253,6 +225,23 @@ public final class WorldFacts extends KeptFacts {
     return all;
   }
 
+  public List<PublishedPort> publishedPorts() {
+    var ports = new TreeMap<Integer, PublishedPort>();
+    for (Service service : store().map(store -> store.all(ObjectKind.SERVICE)).orElse(List.of())) {
+      String name = ObjectKind.SERVICE.name(service);
+      for (PortConfig port : service.getEndpoint().getPortsList()) {
+        boolean inMesh = port.getPublishMode() != PortConfig.PublishMode.HOST;
+        int number = port.getPublishedPort();
+        if (port.getProtocol() == PortConfig.Protocol.TCP && number > 0) {
+          Predicate<String> isOpenOn =
+              node -> inMesh || running(Optional.of(name), Optional.of(node)) > 0;
+          ports.put(number, new PublishedPort(number, name, isOpenOn));
+        }
+      }
+    }
+    return List.copyOf(ports.values());
+  }
+
   public Optional<WorkloadSetup> setupOf(String name) {
     return service(name)
         .map(service -> {
@@ -272,23 +261,27 @@ public final class WorldFacts extends KeptFacts {
 
   @Override
   public int unserved(String name) {
-    return service(name).map(service -> counts(service).unserved()).orElse(0);
+    return service(name).map(service -> counts(service).unallocated()).orElse(0);
   }
 
   private Optional<Service> service(String name) {
     return store().flatMap(store -> store.named(ObjectKind.SERVICE, name));
   }
 
-  @SuppressWarnings("ReferenceEquality") // The store returns the same list until a task changes.
   private TaskCounts counts(Service service) {
-    List<Task> tasks = store().orElseThrow().tasksOfService(service.getId());
-    return counted.compute(
-        ObjectKind.SERVICE.name(service),
-        (name, known) -> known != null && known.tasks() == tasks ? known : TaskCounts.of(tasks));
+    return store().orElseThrow().taskCounts(service.getId());
   }
 
   @Override
   public int answers(int port, Optional<String> node) {
+    if (node.isEmpty()
+        && world.network().isIntact()
+        && (ports.containsKey(port) || ports.size() < MAX_KEPT_PORTS)) {
+      OptionalInt count = ports.computeIfAbsent(port, world.mesh()::answersAt).count();
+      if (count.isPresent()) {
+        return count.getAsInt();
+      }
+    }
     return (int)
         node.map(List::of).orElse(world.names()).stream()
             .filter(name -> world.mesh().answers(name, PortConfig.Protocol.TCP, port))
@@ -325,7 +318,8 @@ public final class WorldFacts extends KeptFacts {
 
   // ---- The managers
 
-  Optional<Store> store() {
+  /** Returns the objects that the facts describe. */
+  public Optional<Store> store() {
     return committed().map(CommittedState::store);
   }
 

@@ -17,7 +17,12 @@ public interface DiagramCanvas {
   /** Asks for a call of {@link ObjectDrawing#poll} within a moment. */
   void pollSoon();
 
-  /** Reports that visitors may take other paths now. */
+  /**
+   * Reports that visitors may take other paths now.
+   *
+   * @deprecated report the change to the {@code ChangeCounter}, which conditions read too
+   */
+  @Deprecated
   void routesChanged();
 
   /**

@@ -27,17 +27,32 @@ public interface ObjectDrawing {
     return new EntryName("a change", false);
   }
 
-  /** Returns the names of the nodes, in their natural order. */
+  /**
+   * Returns the names of the nodes, in their natural order.
+   *
+   * @deprecated visitors enter at the nodes that the facts know
+   */
+  @Deprecated
   default List<String> nodeNames() {
     return List.of();
   }
 
-  /** Returns the workload behind each TCP port that visitors can use. */
+  /**
+   * Returns the workload behind each TCP port that visitors can use.
+   *
+   * @deprecated implement {@code SimCluster.publishedPorts}, which also serves the metrics
+   */
+  @Deprecated
   default SortedMap<Integer, String> publishedPorts() {
     return Collections.emptySortedMap();
   }
 
-  /** Returns whether a port is open only on the nodes that run its workload. */
+  /**
+   * Returns whether a port is open only on the nodes that run its workload.
+   *
+   * @deprecated like {@link #publishedPorts}
+   */
+  @Deprecated
   default boolean isHostMode(int port) {
     return false;
   }

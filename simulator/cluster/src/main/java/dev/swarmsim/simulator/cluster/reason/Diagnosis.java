@@ -20,6 +20,21 @@ public interface Diagnosis {
     return Optional.empty();
   }
 
+  /** Returns whether a node restarts its own containers, without a write to the cluster. */
+  default boolean restartsInPlace() {
+    return false;
+  }
+
+  /** Returns whether a node has no unit that a drain would move. */
+  default boolean hasNothingToDrain(String node) {
+    return false;
+  }
+
+  /** Returns what keeps the units of a workload, or any, on a node that is being drained. */
+  default Optional<FactReason> ofBlockedDrain(String node, Optional<String> workload) {
+    return Optional.empty();
+  }
+
   /** Returns the reasons of each unit of a workload that should run, and does not. */
   default List<FactReason> ofMissingUnits(String workload) {
     return ofShortfall(workload, Goal.RUNNING);

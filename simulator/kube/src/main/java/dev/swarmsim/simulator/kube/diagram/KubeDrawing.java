@@ -30,7 +30,6 @@ import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.machine.SimProcess;
-import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import dev.swarmsim.simulator.time.ChangeCounter;
 import dev.swarmsim.simulator.time.WorldPart;
@@ -44,7 +43,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -110,10 +108,8 @@ public final class KubeDrawing implements ObjectDrawing {
     writeProcesses(cluster.infrastructure().names());
   }
 
-  /**
-   * Writes what a change means for the drawing, and returns whether it may have changed a route.
-   */
-  boolean changed(CommittedChange change) {
+  /** Writes what a change means for the drawing. */
+  void changed(CommittedChange change) {
     Tree object = change.object();
     placementChanged = placementChanged || affectsPlacement(change);
     switch (change.kind()) {
@@ -130,7 +126,6 @@ public final class KubeDrawing implements ObjectDrawing {
                 && KubeWorkloads.isWorkload(change.kind(), change.before())))) {
       workload(object.namespace(), object.name());
     }
-    return List.of(ApiKind.SERVICE, ApiKind.ENDPOINT_SLICE, ApiKind.POD).contains(change.kind());
   }
 
   RevisionRows revisions() {
@@ -451,29 +446,6 @@ public final class KubeDrawing implements ObjectDrawing {
   @Override
   public void machinesChanged() {
     writeProcesses(cluster.infrastructure().names());
-  }
-
-  @Override
-  public List<String> nodeNames() {
-    return objects.all(ApiKind.NODE).stream()
-        .map(Tree::name)
-        .sorted(NaturalOrder.INSTANCE)
-        .toList();
-  }
-
-  /** A port of a service means its node port, unless an earlier service has the same port. */
-  @Override
-  public SortedMap<Integer, String> publishedPorts() {
-    var ports = new TreeMap<Integer, String>();
-    for (Tree service : objects.all(ApiKind.SERVICE)) {
-      service.trees("spec.ports").stream()
-          .filter(port -> port.has("nodePort") && port.text("protocol").equals("TCP"))
-          .forEach(port ->
-              ports.put(
-                  port.count(ports.containsKey(port.count("port")) ? "nodePort" : "port"),
-                  PodNames.qualified(service.namespace(), service.name())));
-    }
-    return ports;
   }
 
   /**

@@ -20,9 +20,7 @@ public record PlaneDrawing(DiagramCanvas canvas, KubeDrawing objects, KubeSoftwa
   @Override
   public void committed(CommittedChange change) {
     canvas.rows().advanceTo(change.timeNanos());
-    if (objects.changed(change)) {
-      canvas.routesChanged();
-    }
+    objects.changed(change);
     if (change.kind() == ApiKind.POD && !Pods.node(change.object()).isEmpty()) {
       canvas.unitChanged(Pods.node(change.object()));
     } else if (change.kind() == ApiKind.LEASE

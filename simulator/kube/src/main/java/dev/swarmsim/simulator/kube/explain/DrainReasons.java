@@ -20,18 +20,19 @@ import java.util.stream.Stream;
 /** Explains which disruption budgets keep pods from being evicted, and so block a drain. */
 record DrainReasons(ObjectCache objects) {
 
-  /**
-   * Returns what keeps a pod on its node, if that is cordoned. A drain leaves a daemon set's pods
-   * alone.
-   */
+  /** A drain leaves static pods and those of a daemon set alone. */
+  static boolean isEvicted(Tree pod) {
+    return !ApiKind.DAEMON_SET.controls(pod) && !ApiKind.NODE.controls(pod);
+  }
+
+  /** Returns what keeps a pod on its node, if that is cordoned. */
   Optional<Conclusion> ofPod(Tree pod) {
     boolean drained =
         objects
                 .find(ApiKind.NODE, "", Pods.node(pod))
                 .filter(node -> node.flag("spec.unschedulable"))
                 .isPresent()
-            && !ApiKind.DAEMON_SET.controls(pod)
-            && !ApiKind.NODE.controls(pod);
+            && isEvicted(pod);
     return drained ? obstacle(pod) : Optional.empty();
   }
 

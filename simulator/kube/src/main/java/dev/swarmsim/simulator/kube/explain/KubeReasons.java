@@ -96,6 +96,25 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
   }
 
   @Override
+  public boolean restartsInPlace() {
+    return true;
+  }
+
+  @Override
+  public boolean hasNothingToDrain(String node) {
+    return cluster.objects().podsOn(node).stream().noneMatch(DrainReasons::isEvicted);
+  }
+
+  @Override
+  public Optional<FactReason> ofBlockedDrain(String node, Optional<String> workload) {
+    return cluster.objects().podsOn(node).stream()
+        .filter(pod -> Pods.isActive(pod) && PodHost.belongs(pod, workload.orElse("")))
+        .flatMap(pod -> new DrainReasons(cluster.objects()).ofPod(pod).stream())
+        .findFirst()
+        .map(blocked -> Kind.NOT_EVICTED.of(node).quoting(blocked.setting()));
+  }
+
+  @Override
   public List<FactReason> ofShortfall(String workload, Goal goal) {
     List<Tree> pods = new KubeSubjects(cluster).podsNamed(workload).toList();
     List<Tree> owners = new RolloutOutlook(cluster, workload).owners();

@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.scheduling.NodeObstacle;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
@@ -13,6 +14,7 @@ import dev.swarmsim.simulator.cluster.reason.UnitCause;
 import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.explain.PlacementObstacle;
 import dev.swarmsim.simulator.explain.Quantities;
+import dev.swarmsim.simulator.kube.ContainerTrouble;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.PodState;
@@ -34,22 +36,6 @@ record PodDiagnosis(
     KubeSoftware cluster, long originNanos, Map<String, PlacementObstacle> obstacles) {
 
   private static final String BRING_BACK = "bring the node back";
-
-  /** Matches the scheduler's message if a node would fit but for its size or its other pods. */
-  private static final String NO_ROOM = ".*(Insufficient|Too many pods|free ports|anti-affinity).*";
-
-  /** What to change for each part of the scheduler's message. */
-  private static final List<Map.Entry<String, String>> REMEDIES =
-      List.of(
-          Map.entry("Insufficient", "lower resources.requests, or add a node"),
-          Map.entry(
-              "node affinity/selector", "label a node, or change nodeSelector and nodeAffinity"),
-          Map.entry("were unschedulable", "uncordon a node"),
-          Map.entry("free ports", "use another hostPort, or fewer replicas"),
-          Map.entry("topology spread", "allow a larger maxSkew, or set nodeTaintsPolicy: Honor"),
-          Map.entry("affinity rules", "relax the pod's affinity to other pods, or add a node"),
-          Map.entry("olume", "create the claim, or bring back the node of its volume"),
-          Map.entry("untolerated taint", "add a toleration, or remove a taint"));
 
   PodDiagnosis(KubeSoftware cluster, long originNanos) {
     this(cluster, originNanos, PodObstacles.of(cluster.objects(), NodeOutlook.lost(cluster)));
@@ -167,19 +153,37 @@ record PodDiagnosis(
 
   private static Optional<UnitCause> unscheduled(Tree pod) {
     String message = Conditions.find(pod, "PodScheduled").text("message");
-    String filters = message.split(" (no new claims|preemption:)", -1)[0];
-    Kind excluded = filters.contains("node affinity/selector") ? Kind.CONSTRAINED : Kind.UNPLACED;
+    if (message.isEmpty()) {
+      return Optional.empty();
+    }
+    List<NodeObstacle> found = NodeObstacle.in(message);
+    Kind excluded = found.indexOf(NodeObstacle.SELECTOR) == 0 ? Kind.CONSTRAINED : Kind.UNPLACED;
     return Optional.of(
-            new UnitCause(
-                filters.matches(NO_ROOM) ? Kind.NO_ROOM : excluded,
-                "Pending, because no node fits",
-                filters,
-                REMEDIES.stream()
-                    .filter(remedy -> filters.contains(remedy.getKey()))
-                    .map(Map.Entry::getValue)
-                    .findFirst()
-                    .orElse("change the pod or a node, so that one passes")))
-        .filter(conclusion -> !message.isEmpty());
+        new UnitCause(
+            NodeObstacle.lacksRoom(message) ? Kind.NO_ROOM : excluded,
+            "Pending, because no node fits",
+            NodeObstacle.filtersOf(message),
+            found.isEmpty()
+                ? "change the pod or a node, so that one passes"
+                : remedy(found.getFirst())));
+  }
+
+  private static String remedy(NodeObstacle obstacle) {
+    return switch (obstacle) {
+      case RESOURCE -> "lower resources.requests, or add a node";
+      case POD_LIMIT -> "run fewer pods, or add a node";
+      case HOST_PORT -> "use another hostPort, or fewer replicas";
+      case SELECTOR -> "label a node, or change nodeSelector and nodeAffinity";
+      case CORDON -> "uncordon a node";
+      case SPREAD -> "allow a larger maxSkew, or set nodeTaintsPolicy: Honor";
+      case AFFINITY, ANTI_AFFINITY, REPELLED ->
+          "relax the pod's affinity to other pods, or add a node";
+      case EXCLUSIVE_CLAIM -> "stop the pod that uses the claim, or give this one its own";
+      case VOLUME_LIMIT -> "use fewer volumes, or add a node";
+      case VOLUME_PLACE, NO_VOLUME, VOLUME_ZONE, UNBOUND_CLAIM, CLAIM, LOST_VOLUME ->
+          "create the claim, or bring back the node of its volume";
+      case TAINT -> "add a toleration, or remove a taint";
+    };
   }
 
   private Optional<UnitCause> onLostNode(Tree pod, NodeOutlook node) {
@@ -347,14 +351,7 @@ record PodDiagnosis(
         unmounted(pod)
             .or(() -> disk.map(held -> new UnitCause(Kind.DISK_HELD, held)))
             .or(() -> initializing(pod));
-    if (waits.isPresent()) {
-      return waits;
-    }
-    return Stream.of("status.initContainerStatuses", "status.containerStatuses")
-        .flatMap(path -> pod.trees(path).stream())
-        .filter(status -> !status.flag("ready"))
-        .flatMap(status -> ofContainer(pod, status).stream())
-        .findFirst();
+    return waits.or(() -> ContainerTrouble.of(pod).map(trouble -> ofContainer(pod, trouble)));
   }
 
   private Stream<Tree> events(Tree pod, String reason) {
@@ -413,52 +410,45 @@ record PodDiagnosis(
                 "read kubectl logs -c " + name + ", and supply what it waits for"));
   }
 
-  private Optional<UnitCause> ofContainer(Tree pod, Tree status) {
-    String container = "container " + status.text("name");
-    String reason = status.text("state.waiting.reason");
-    Tree ended =
-        status.tree(status.has("state.terminated") ? "state.terminated" : "lastState.terminated");
-    if (reason.contains("Image")) {
-      return Optional.of(
+  private UnitCause ofContainer(Tree pod, ContainerTrouble trouble) {
+    String container = "container " + trouble.name();
+    Tree status = trouble.status();
+    return switch (trouble.type()) {
+      case NO_IMAGE ->
           new UnitCause(
               Kind.CANNOT_START,
               container + " cannot get its image, and tries again after up to 300 s",
               "image: " + status.text("image"),
-              "correct the name, push the image, or restore the registry"));
-    } else if (reason.equals("CrashLoopBackOff") || status.has("state.terminated")) {
-      String effect =
-          "%s exits with code %s, and is restarted after up to 300 s"
-              .formatted(container, ended.number("exitCode"));
-      return Optional.of(
-          ended.text("reason").equals("OOMKilled")
-              ? new UnitCause(Kind.EXITED, MemoryReasons.ofKill(cluster, pod, status, effect))
-              : exits(pod, effect));
-    } else if (reason.contains("Error")) {
-      return Optional.of(
+              "correct the name, push the image, or restore the registry");
+      case EXITS -> {
+        String effect =
+            "%s exits with code %s, and is restarted after up to 300 s"
+                .formatted(container, trouble.ended().number("exitCode"));
+        yield trouble.ended().text("reason").equals("OOMKilled")
+            ? new UnitCause(Kind.EXITED, MemoryReasons.ofKill(cluster, pod, status, effect))
+            : exits(pod, effect);
+      }
+      case NOT_CREATED ->
           new UnitCause(
               Kind.CANNOT_START,
               container + " cannot be created",
-              status.text("state.waiting.message"),
-              status.text("state.waiting.message").matches(".*(runAsNonRoot|non-root policy).*")
+              trouble.message(),
+              trouble.message().matches(".*(runAsNonRoot|non-root policy).*")
                   ? "set securityContext.runAsUser to a number other than 0, or turn off"
                       + " runAsNonRoot"
-                  : supply(pod)));
-    }
-    Optional<String> port = PodState.unknownProbePort(pod, status);
-    if (port.isPresent()) {
-      return Optional.of(
+                  : supply(pod));
+      case UNKNOWN_PROBE_PORT ->
           new UnitCause(
               Kind.NOT_READY,
               container + " never becomes ready, because its probe cannot run",
-              "it has no port named " + port.get(),
-              "correct the probe's port, or give that name to a port of this container"));
-    }
-    return Optional.of(
-            new UnitCause(
-                Kind.NOT_READY,
-                container + " runs but is not ready, so the pod gets no traffic",
-                "readinessProbe or startupProbe",
-                "wait for the program, or correct the probe; the pod's events have its result"))
-        .filter(conclusion -> status.has("state.running"));
+              "it has no port named " + PodState.unknownProbePort(pod, status).orElseThrow(),
+              "correct the probe's port, or give that name to a port of this container");
+      case NOT_READY ->
+          new UnitCause(
+              Kind.NOT_READY,
+              container + " runs but is not ready, so the pod gets no traffic",
+              "readinessProbe or startupProbe",
+              "wait for the program, or correct the probe; the pod's events have its result");
+    };
   }
 }

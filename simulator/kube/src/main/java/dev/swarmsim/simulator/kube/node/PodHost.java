@@ -65,7 +65,7 @@ public final class PodHost {
 
     /** Returns whether it is a static pod of the control plane. */
     public boolean isOfPlane() {
-      return StaticManifest.isStatic(pod.uid()) && PlaneProgram.isPod(pod);
+      return PodHost.isOfPlane(pod);
     }
 
     /** Returns the pod's containers that run. */
@@ -112,6 +112,7 @@ public final class PodHost {
   /** The uids of static pods, by those of their mirror pods. */
   private final Map<String, String> mirrored = new TreeMap<>();
 
+  private Runnable changed = () -> {};
   private int lastHost = 1;
   private String address;
 
@@ -321,6 +322,23 @@ public final class PodHost {
                 || Owners.controller(pod).text("name").equals(given.name())));
   }
 
+  /** Returns all names, but the empty one, for which {@link #belongs} is true of a pod. */
+  public static List<String> names(Tree pod) {
+    var names = new ArrayList<String>();
+    for (String name : List.of(pod.name(), workload(pod), Owners.controller(pod).text("name"))) {
+      if (!name.isEmpty() && !names.contains(name)) {
+        names.add(name);
+        names.add(pod.namespace() + "/" + name);
+      }
+    }
+    return names;
+  }
+
+  /** Returns whether a pod is a static pod of the control plane. */
+  public static boolean isOfPlane(Tree pod) {
+    return StaticManifest.isStatic(pod.uid()) && PlaneProgram.isPod(pod);
+  }
+
   /** Returns the name of a pod's deployment, or else of its controller, or else its own. */
   public static String workload(Tree pod) {
     String owner = Owners.controller(pod).text("name", pod.name());
@@ -420,6 +438,13 @@ public final class PodHost {
 
   /** Reports a change of its pods, their containers or its routes. */
   public void reportChange() {
-    infrastructure.changes().report(WorldPart.CONTAINERS);
+    containers.platform().changes().report(WorldPart.CONTAINERS);
+    changed.run();
+  }
+
+  /** Sets the callback for each change of which pods run here, or are ready. */
+  public void onChange(Runnable callback) {
+    changed = callback;
+    containers.standalone().onChange(callback);
   }
 }

@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.proxy.NetworkPolicies;
+import dev.swarmsim.kubernetes.proxy.ServiceRoutes;
 import dev.swarmsim.simulator.container.MachineNetwork;
 import dev.swarmsim.simulator.container.RegistryDirectory;
 import dev.swarmsim.simulator.container.Route;
@@ -164,8 +165,7 @@ public final class PodNetwork {
 
   /** Returns the machine that responds at an address of a pod or a node, if it can be reached. */
   private Optional<PodHost> reachable(PodHost from, String address) {
-    return machine(address)
-        .or(() -> Optional.ofNullable(pods.get(address)).map(PodHost.Sandbox::host))
+    return hostOf(address)
         .filter(to ->
             to.machine().powered()
                 && (to.equals(from)
@@ -244,14 +244,29 @@ public final class PodNetwork {
    *
    * @param port a node port, a host port, or the port of a service that has a node port
    */
-  public List<Route> fromOutside(PodHost host, int port) {
-    return waysIn(host, port, false).stream().map(Supplier::get).toList();
+  public List<Supplier<Route>> fromOutside(PodHost host, int port) {
+    return waysIn(host, port, false);
   }
 
   /** Opens a connection from outside to a node; see {@link #fromOutside}. */
   public Route visit(PodHost host, int port) {
     List<Supplier<Route>> ways = waysIn(host, port, true);
     return ways.get(random.nextInt(ways.size())).get();
+  }
+
+  /**
+   * Returns whether a backend serves the visitors that any node forwards over an intact network.
+   */
+  boolean servesVisitors(ServiceRoutes.Backend backend) {
+    return hostOf(backend.address())
+        .filter(host ->
+            direct(host, VISITOR, backend.address(), backend.port(), false) instanceof Route.Open)
+        .isPresent();
+  }
+
+  /** Returns the machine that has an address of a pod or a node. */
+  Optional<PodHost> hostOf(String address) {
+    return machine(address).or(() -> pod(address).map(PodHost.Sandbox::host));
   }
 
   private List<Supplier<Route>> waysIn(PodHost host, int port, boolean real) {

@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.ListableObjects;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.MachineAccess;
+import dev.swarmsim.simulator.cluster.PublishedPort;
 import dev.swarmsim.simulator.cluster.RaftGroupEvents;
 import dev.swarmsim.simulator.cluster.ReplicaCount;
 import dev.swarmsim.simulator.cluster.SimCluster;
@@ -259,6 +260,11 @@ public final class KubeCluster implements SimCluster {
   @Override
   public SortedMap<String, ReplicaCount> replicaCounts() {
     return new KubeReplicas(software).counts();
+  }
+
+  @Override
+  public List<PublishedPort> publishedPorts() {
+    return new KubePorts(software).published();
   }
 
   @Override

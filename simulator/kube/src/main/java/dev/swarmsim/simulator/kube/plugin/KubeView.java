@@ -23,6 +23,7 @@ import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.run.NodeView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -130,17 +131,19 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
   @Override
   public List<VisitorPath> preview(String node, int port, int cursor, int max) {
     PodHost host = software.node(node).host();
-    List<Route> routes = software.network().fromOutside(host, port);
+    List<Supplier<Route>> routes = software.network().fromOutside(host, port);
     List<ServiceRoutes.Backend> backends = host.routes().published(port);
     int count = Math.min(max, routes.size());
     return IntStream.range(0, count)
         .map(i -> (cursor + i * routes.size() / count) % routes.size())
         .mapToObj(i -> {
-          if (routes.get(i) instanceof Route.Open open) {
+          Route route = routes.get(i).get();
+          if (route instanceof Route.Open open) {
             return new VisitorPath(
                 open.node(), PodNetwork.podName(open.container().container().orElseThrow()), "");
-          } else if (routes.get(i) instanceof Route.Silent(var why)
-              && software.network().visitorFirewall(host, port).isPresent()) {
+          } else if (route instanceof Route.Silent(var why)
+              && (backends.isEmpty()
+                  || software.network().visitorFirewall(host, port).isPresent())) {
             return new VisitorPath("", "", why);
           } else if (backends.isEmpty()) {
             return new VisitorPath("", "", "the service has no ready endpoint");
@@ -149,7 +152,7 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
           return new VisitorPath(
               nodeOf(address),
               "",
-              routes.get(i) instanceof Route.Silent(var why)
+              route instanceof Route.Silent(var why)
                   ? why
                   : "nothing listens at " + address + ":" + backends.get(i).port());
         })

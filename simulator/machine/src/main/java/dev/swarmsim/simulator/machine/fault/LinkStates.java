@@ -44,6 +44,7 @@ final class LinkStates {
     this.infrastructure = infrastructure;
     this.sortedNames = infrastructure.names().stream().sorted().toList();
     infrastructure.network().onNewLink((from, to) -> initialize(new LinkId(from, to)));
+    infrastructure.network().mayBeCutIf(() -> !cut().isEmpty());
   }
 
   /** Returns an empty set of this infrastructure's links. */

@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.StorageRules;
+import dev.swarmsim.kubernetes.scheduling.NodeObstacle;
 import dev.swarmsim.kubernetes.scheduling.ReplicaCounter;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.CapacityReport;
@@ -15,7 +16,9 @@ import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.survive.Loss;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,21 +41,9 @@ final class KubeCapacity {
 
   private static final String FREE_VOLUMES = "free volumes";
 
-  /** The table's words for the scheduler's reasons, by a part of those. The first match counts. */
-  private static final List<Map.Entry<String, String>> LIMITS =
-      List.of(
-          Map.entry("anti-affinity", "anti-affinity"),
-          Map.entry("topology spread", "topology spread"),
-          Map.entry("free ports", "host ports"),
-          Map.entry(ReplicaCounter.ATTACHED_ELSEWHERE, "ReadWriteOnce volume"),
-          Map.entry("max volume count", "volumes per node"),
-          Map.entry("available persistent volumes", FREE_VOLUMES),
-          Map.entry("Volume", "volume"),
-          Map.entry("volume", "volume"));
-
-  /** The reasons against a node that a pod can never use. */
-  private static final Pattern UNSUITABLE =
-      Pattern.compile("untolerated taint|were unschedulable|Pod's node affinity");
+  /** The obstacles of a node that a pod can never use. */
+  private static final Set<NodeObstacle> UNSUITABLE =
+      EnumSet.of(NodeObstacle.TAINT, NodeObstacle.CORDON, NodeObstacle.SELECTOR);
 
   private final AuditedKube cluster;
   private final KubeState state;
@@ -233,18 +223,29 @@ final class KubeCapacity {
     }
     String reason =
         reasons.stream()
-            .filter(UNSUITABLE.asPredicate().negate())
+            .filter(one -> Collections.disjoint(UNSUITABLE, NodeObstacle.in(one)))
             .findFirst()
             .orElse(reasons.getFirst());
-    for (Map.Entry<String, String> limit : LIMITS) {
-      if (reason.contains(limit.getKey())) {
-        return limit.getValue();
-      }
+    List<NodeObstacle> obstacles = NodeObstacle.in(reason);
+    if (obstacles.isEmpty()) {
+      return switch (reason) {
+        case ReplicaCounter.ATTACHED_ELSEWHERE -> "ReadWriteOnce volume";
+        case ReplicaCounter.NO_VOLUME -> FREE_VOLUMES;
+        default -> reason;
+      };
     }
-    return reason
-        .replace("Insufficient ", "")
-        .replace("cpu", "CPU")
-        .replace("Too many pods", "pods per node");
+    return switch (obstacles.getFirst()) {
+      case RESOURCE -> reason.substring(reason.indexOf(' ') + 1).replace("cpu", "CPU");
+      case POD_LIMIT -> "pods per node";
+      case HOST_PORT -> "host ports";
+      case ANTI_AFFINITY, REPELLED -> "anti-affinity";
+      case SPREAD -> "topology spread";
+      case VOLUME_LIMIT -> "volumes per node";
+      case NO_VOLUME -> FREE_VOLUMES;
+      case EXCLUSIVE_CLAIM, VOLUME_PLACE, VOLUME_ZONE, UNBOUND_CLAIM, CLAIM, LOST_VOLUME ->
+          "volume";
+      case SELECTOR, CORDON, AFFINITY, TAINT -> reason;
+    };
   }
 
   private static CapacityReport.NodeShare share(KubeState state, Tree node) {

@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.scheduling.NodeObstacle;
 import dev.swarmsim.kubernetes.scheduling.PlacementModel;
 import dev.swarmsim.kubernetes.scheduling.PodScheduler;
 import dev.swarmsim.kubernetes.schema.ApiKind;
@@ -12,7 +13,6 @@ import dev.swarmsim.simulator.audit.Event;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
-import dev.swarmsim.simulator.kube.rehearsal.KubeMessages;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.survive.Loss;
@@ -112,7 +112,7 @@ final class NoRoomRule {
     KubeState state = cluster.state();
     var remedies = new ArrayList<>(KubectlRemedies.uncordon(cluster).toList());
     Optional<String> scarce =
-        KubeMessages.scarceResource(String.join(",", overflow.pods().getFirst().reasons()));
+        NodeObstacle.scarceResource(String.join(",", overflow.pods().getFirst().reasons()));
     if (scarce.isEmpty()) {
       return remedies;
     }

@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.scheduling.NodeObstacle;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
@@ -12,7 +13,6 @@ import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
-import dev.swarmsim.simulator.kube.rehearsal.KubeMessages;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.PodShortfalls;
@@ -144,7 +144,7 @@ final class NotRunningRule {
       if (cluster.eligible(pod).isEmpty()) {
         KubectlRemedies.morePlaces(cluster, object, pod, List.of()).forEach(remedies::add);
       }
-      KubeMessages.scarceResource(PodShortfalls.reason(state, workload).text())
+      NodeObstacle.scarceResource(PodShortfalls.reason(state, workload).text())
           .flatMap(resource -> KubectlRemedies.requestLess(object, resource, 50))
           .ifPresent(remedies::add);
     }

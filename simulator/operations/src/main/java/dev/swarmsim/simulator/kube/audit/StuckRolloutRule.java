@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.QuotaScopes;
+import dev.swarmsim.kubernetes.scheduling.NodeObstacle;
 import dev.swarmsim.kubernetes.scheduling.PlacementModel;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.audit.Event;
@@ -13,7 +14,6 @@ import dev.swarmsim.simulator.audit.Remedy;
 import dev.swarmsim.simulator.audit.Severity;
 import dev.swarmsim.simulator.audit.Weakness;
 import dev.swarmsim.simulator.kube.harm.PodLevels;
-import dev.swarmsim.simulator.kube.rehearsal.KubeMessages;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import java.util.ArrayList;
@@ -82,7 +82,8 @@ final class StuckRolloutRule {
     // A new node is in one of the same zones.
     if (!workload.is(ApiKind.DAEMON_SET)
         && (refusal.lacksRoom() || !byZone)
-        && refusal.reasons().stream().noneMatch(KubeMessages::blamesExclusiveClaim)) {
+        && !NodeObstacle.in(String.join(", ", refusal.reasons()))
+            .contains(NodeObstacle.EXCLUSIVE_CLAIM)) {
       doubts.addAll(cluster.placementDoubts(refusal.pod(), List.of()));
       doubts.addAll(cluster.nodeDoubts());
     }

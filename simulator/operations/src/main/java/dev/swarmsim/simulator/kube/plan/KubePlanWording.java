@@ -135,6 +135,11 @@ record KubePlanWording(
 
   @Override
   public List<String> unjudged(ObjectChange change) {
-    return doubted.contains(change) ? List.of() : UnjudgedSettings.of(change);
+    return UnjudgedSettings.of(change);
+  }
+
+  @Override
+  public boolean hasOwnDoubt(ObjectChange change) {
+    return doubted.contains(change);
   }
 }

@@ -1,16 +1,14 @@
 package dev.swarmsim.simulator.kube.rehearsal;
 
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.scheduling.NodeObstacle;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.HarmCause;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Classifies the messages of Kubernetes' scheduler, kubelet and API server. */
+/** Words the messages of Kubernetes' scheduler, kubelet and API server for the advice. */
 public final class KubeMessages {
-  private static final Pattern NO_ROOM = Pattern.compile("(?i)insufficient |too many pods");
-  private static final Pattern SCARCE = Pattern.compile("Insufficient (cpu|memory)");
   private static final Pattern CLAIM = Pattern.compile("claim \"([^\"]+)\"");
   private static final Pattern SECRET = Pattern.compile("(?:^secret \"| in Secret [^/]+/)([^\"]+)");
 
@@ -20,12 +18,11 @@ public final class KubeMessages {
 
   private KubeMessages() {}
 
-  /** Classifies why a pod has no node, without the part on preemption. */
+  /** Words why a pod has no node, without the part on preemption. */
   public static Harm.Reason ofScheduler(Tree pod, String message) {
-    String filters =
-        message.split("\\.? (no new claims|preemption:)", -1)[0].replaceFirst("\\.$", "");
+    String filters = NodeObstacle.filtersOf(message).replaceFirst("\\.$", "");
     HarmCause cause = HarmCause.OTHER;
-    if (NO_ROOM.matcher(filters).find()) {
+    if (NodeObstacle.lacksRoom(filters)) {
       cause = HarmCause.NO_ROOM;
     } else if (filters.contains("nodes are available")
         || filters.startsWith("no node is available")) {
@@ -34,21 +31,6 @@ public final class KubeMessages {
     Harm.Reason reason = Harm.Reason.of(cause, filters);
     Matcher claim = CLAIM.matcher(filters);
     return claim.find() ? reason.naming("claim", pod.namespace() + "/" + claim.group(1)) : reason;
-  }
-
-  /** Returns whether the scheduler has rejected a node that a volume does not reach. */
-  static boolean blamesVolumeAffinity(String message) {
-    return message.contains("PersistentVolume's node affinity");
-  }
-
-  /** Returns whether the scheduler blames a claim that only one pod may use. */
-  public static boolean blamesExclusiveClaim(String message) {
-    return message.contains("ReadWriteOncePod");
-  }
-
-  /** Returns "cpu" or "memory", whichever the scheduler calls insufficient first. */
-  public static Optional<String> scarceResource(String message) {
-    return SCARCE.matcher(message).results().map(found -> found.group(1)).findFirst();
   }
 
   /** Classifies why a container cannot be created. */

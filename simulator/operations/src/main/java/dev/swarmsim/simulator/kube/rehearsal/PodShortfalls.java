@@ -6,10 +6,12 @@ import dev.swarmsim.kubernetes.object.Nodes;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.scheduling.NodeObstacle;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.security.PodSecurity;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.HarmCause;
+import dev.swarmsim.simulator.kube.ContainerTrouble;
 import dev.swarmsim.simulator.kube.PodState;
 import dev.swarmsim.simulator.kube.imported.ObservedPrograms;
 import java.util.List;
@@ -47,6 +49,9 @@ public final class PodShortfalls {
 
   /** The reason for a daemon set without pods. */
   public static final Harm.Reason NO_NODE = Harm.Reason.of("no live node matches this daemon set");
+
+  private static final Harm.Reason NEVER_READY =
+      Harm.Reason.of(HarmCause.PROGRAM, "a pod runs and does not become ready");
 
   private PodShortfalls() {}
 
@@ -102,7 +107,8 @@ public final class PodShortfalls {
     }
     Harm.Reason filters = KubeMessages.ofScheduler(pod, message);
     for (Tree volume : state.volumes(pod)) {
-      if (volume.has("spec.nodeAffinity") && KubeMessages.blamesVolumeAffinity(filters.text())) {
+      if (volume.has("spec.nodeAffinity")
+          && NodeObstacle.in(message).contains(NodeObstacle.VOLUME_PLACE)) {
         return filters.within(
             "its volume %s is tied to %s (".formatted(volume.name(), place(volume)), ")");
       }
@@ -174,41 +180,44 @@ public final class PodShortfalls {
   }
 
   private static Harm.Reason failing(Tree pod) {
-    Optional<Tree> waiting = PodState.waiting(pod);
-    String reason = waiting.map(status -> status.text("state.waiting.reason")).orElse("");
-    if (reason.contains("Image")) {
+    Optional<ContainerTrouble> found = ContainerTrouble.of(pod);
+    if (found.isEmpty()
+        && ObservedPrograms.statuses(pod).stream().allMatch(ObservedPrograms::isCreating)) {
       return Harm.Reason.of(
-          HarmCause.IMAGE,
-          "the image " + waiting.orElseThrow().text("image") + " cannot be pulled");
-    } else if (reason.startsWith("CreateContainer")) {
-      return KubeMessages.ofKubelet(pod, waiting.orElseThrow().text("state.waiting.message"));
+          HarmCause.PROGRAM,
+          "a pod stays in ContainerCreating, as when a volume, secret or config map is missing");
     }
-    for (Tree status : ObservedPrograms.statuses(pod)) {
-      Tree ended =
-          status.tree(status.has("state.terminated") ? "state.terminated" : "lastState.terminated");
-      Optional<String> port = PodState.unknownProbePort(pod, status);
-      if (port.isPresent()) {
-        return Harm.Reason.of(
-            "a probe of the container %s asks for the port %s, which it does not have"
-                .formatted(status.text("name"), port.get()));
-      } else if (!status.flag("ready") && !ended.isEmpty()) {
-        return Harm.Reason.of(
-            HarmCause.PROGRAM,
-            "the container %s keeps exiting with code %s%s"
-                .formatted(
-                    status.text("name"),
-                    ended.number("exitCode"),
-                    ended.text("reason").equals("OOMKilled") ? ", for lack of memory" : ""));
-      }
-    }
-    if (!reason.isEmpty()) {
-      return Harm.Reason.of("a container cannot start: " + reason);
-    }
-    return Harm.Reason.of(
-        HarmCause.PROGRAM,
-        ObservedPrograms.statuses(pod).stream().allMatch(ObservedPrograms::isCreating)
-            ? "a pod stays in ContainerCreating, as when a volume, secret or config map is missing"
-            : "a pod runs and does not become ready");
+    return found.map(trouble -> worded(pod, trouble)).orElse(NEVER_READY);
+  }
+
+  private static Harm.Reason worded(Tree pod, ContainerTrouble trouble) {
+    Tree status = trouble.status();
+    Tree ended = trouble.ended();
+    String waits = status.text("state.waiting.reason");
+    return switch (trouble.type()) {
+      case NO_IMAGE ->
+          Harm.Reason.of(
+              HarmCause.IMAGE, "the image " + status.text("image") + " cannot be pulled");
+      // Only the kubelet's own messages are known to have no private value.
+      case NOT_CREATED ->
+          waits.startsWith("CreateContainer")
+              ? KubeMessages.ofKubelet(pod, trouble.message())
+              : Harm.Reason.of("a container cannot start: " + waits);
+      case UNKNOWN_PROBE_PORT ->
+          Harm.Reason.of(
+              "a probe of the container %s asks for the port %s, which it does not have"
+                  .formatted(trouble.name(), PodState.unknownProbePort(pod, status).orElseThrow()));
+      case EXITS, NOT_READY ->
+          ended.isEmpty()
+              ? NEVER_READY
+              : Harm.Reason.of(
+                  HarmCause.PROGRAM,
+                  "the container %s keeps exiting with code %s%s"
+                      .formatted(
+                          trouble.name(),
+                          ended.number("exitCode"),
+                          ended.text("reason").equals("OOMKilled") ? ", for lack of memory" : ""));
+    };
   }
 
   /** Returns why the API server rejects a workload's pods, as for a quota. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.swarm.plan;
 
+import dev.swarmsim.scheduler.agent.TaskError;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Mount;
@@ -131,7 +132,7 @@ final class Assumptions {
             .filter(task ->
                 !task.getStatus().getContainerId().isEmpty()
                     || task.getStatus().getState() == TaskState.RUNNING
-                    || task.getStatus().getErr().contains("No such image"))
+                    || TaskError.of(task.getStatus().getErr()) == TaskError.NO_IMAGE)
             .map(task -> task.getSpec().getContainer().getImage())
             .distinct()
             .map(ImageName::of)

@@ -105,7 +105,12 @@ public final class Shortfalls {
                     .thenComparingLong(node -> -node.memoryBytes()));
     String details =
         nearest.map(node -> "; on " + state.name(node.nodeId()) + ": " + details(node)).orElse("");
-    return SwarmMessages.ofScheduler(explanation.refusal())
+    List<String> filters =
+        explanation.nodes().stream()
+            .flatMap(node -> node.firstRefusal().stream())
+            .map(NodeVerdict.Refusal::filter)
+            .toList();
+    return SwarmMessages.ofScheduler(filters, explanation.refusal())
         .within("", withNode || !task.getNodeId().isEmpty() ? details : "");
   }
 

@@ -1,29 +1,34 @@
 package dev.swarmsim.simulator.swarm.rehearsal;
 
+import dev.swarmsim.scheduler.agent.TaskError;
+import dev.swarmsim.scheduler.placement.NodeVerdict;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.HarmCause;
+import java.util.List;
 
-/** Classifies the messages of Swarm's scheduler and of dockerd. */
+/** Words the decisions of Swarm's scheduler and the errors of tasks for the advice. */
 public final class SwarmMessages {
   private SwarmMessages() {}
 
-  /** Classifies why a task has no node. */
-  public static Harm.Reason ofScheduler(String message) {
+  /**
+   * Words why a task has no node.
+   *
+   * @param filters the first filter that each node has failed
+   */
+  public static Harm.Reason ofScheduler(List<String> filters, String message) {
     return Harm.Reason.of(
-        message.contains("insufficient resources") ? HarmCause.NO_ROOM : HarmCause.NO_PLACE,
-        message);
+        filters.contains(NodeVerdict.RESOURCES) ? HarmCause.NO_ROOM : HarmCause.NO_PLACE, message);
   }
 
-  /** Classifies the error of a task that has failed or was rejected. */
+  /** Words the error of a task that has failed or was rejected. */
   public static Harm.Reason ofTask(String error) {
-    HarmCause cause = HarmCause.OTHER;
-    if (error.contains("non-zero exit")) {
-      cause = HarmCause.PROGRAM;
-    } else if (error.contains("addresses")) {
-      cause = HarmCause.NO_ADDRESS;
-    } else if (error.contains("image")) {
-      cause = HarmCause.IMAGE;
-    }
+    HarmCause cause =
+        switch (TaskError.of(error)) {
+          case UNHEALTHY, EXITED -> HarmCause.PROGRAM;
+          case NO_ADDRESS -> HarmCause.NO_ADDRESS;
+          case NO_IMAGE -> HarmCause.IMAGE;
+          case NOT_STARTED, OTHER -> HarmCause.OTHER;
+        };
     return Harm.Reason.of(cause, error).withGist(error.replaceFirst("(?<=\"): .*", ""));
   }
 }

@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.scheduler.placement.FilterRejections;
 import dev.swarmsim.scheduler.placement.NodeUsage;
 import dev.swarmsim.scheduler.placement.Placed;
 import dev.swarmsim.scheduler.placement.RecentFailures;
@@ -226,8 +227,10 @@ public final class LossModel {
         }
       }
     }
+    FilterRejections why = scheduler().place(List.of(task)).explanation();
     return SwarmMessages.ofScheduler(
-        scheduler().place(List.of(task)).explanation().noSuitableNode());
+        why.rejections().stream().map(FilterRejections.Rejection::filter).toList(),
+        why.noSuitableNode());
   }
 
   /** After some failures, the scheduler avoids the nodes that lack an image or a path. */

@@ -29,7 +29,6 @@ import dev.swarmsim.simulator.explain.HistoryEvent;
 import dev.swarmsim.simulator.stack.Namespace;
 import dev.swarmsim.simulator.swarm.explain.SwarmReasons;
 import dev.swarmsim.simulator.swarm.explain.TaskObstacles;
-import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import dev.swarmsim.simulator.time.WorldPart;
 import dev.swarmsim.simulator.world.SimWorld;
@@ -41,7 +40,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -49,7 +47,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes the rows about nodes, services and unfinished tasks, as the managers store them. */
 public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
@@ -65,9 +62,8 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
   private final Map<String, Service> services = new TreeMap<>();
 
   /** Host names by node id. */
-  private final Map<String, String> hostnames = new TreeMap<>();
-
   private long group = -1;
+
   private long term = -1;
 
   /** The store that is drawn. */
@@ -127,38 +123,6 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
     return SwarmEntryNames.of(command, world.objects(node));
   }
 
-  @Override
-  public List<String> nodeNames() {
-    return hostnames.values().stream().distinct().sorted(NaturalOrder.INSTANCE).toList();
-  }
-
-  @Override
-  public SortedMap<Integer, String> publishedPorts() {
-    var ports = new TreeMap<Integer, String>();
-    services
-        .values()
-        .forEach(service ->
-            published(service)
-                .forEach(
-                    port -> ports.put(port.getPublishedPort(), ObjectKind.SERVICE.name(service))));
-    return ports;
-  }
-
-  @Override
-  public boolean isHostMode(int port) {
-    return services.values().stream()
-        .flatMap(SwarmDrawing::published)
-        .anyMatch(config ->
-            config.getPublishedPort() == port
-                && config.getPublishMode() == PortConfig.PublishMode.HOST);
-  }
-
-  private static Stream<PortConfig> published(Service service) {
-    return service.getEndpoint().getPortsList().stream()
-        .filter(
-            port -> port.getProtocol() == PortConfig.Protocol.TCP && port.getPublishedPort() > 0);
-  }
-
   /** Replaces all objects with those of a store. */
   private void load(StoreView store, long storeGroup) {
     group = storeGroup;
@@ -166,7 +130,6 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
     placementChanged = true;
     workloads.clearObjects();
     services.clear();
-    hostnames.clear();
     load("node", store.all(ObjectKind.NODE), Node::getId, this::write);
     load(
         "service", store.all(ObjectKind.SERVICE), Service::getId, service -> write(service, store));
@@ -198,7 +161,6 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
       switch (event.object()) {
         case Node node when removed -> {
           rows.remove("node", node.getId());
-          hostnames.remove(node.getId());
         }
         case Service service when removed -> {
           rows.remove("service", service.getId());
@@ -221,7 +183,6 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
   }
 
   private void write(Node node) {
-    hostnames.put(node.getId(), node.getDescription().getHostname());
     workloads.node(node.getId(), node.getStatus().getState() == NodeStatus.State.DOWN);
     rows.set(
         "node",
@@ -265,7 +226,14 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
             .putIfAny("group", Namespace.of(spec.getAnnotations()))
             .put("update", NodeStates.word(service.getUpdateStatus().getState()))
             .put("networks", networks)
-            .put("ports", published(service).map(PortConfig::getPublishedPort).toList())
+            .put(
+                "ports",
+                service.getEndpoint().getPortsList().stream()
+                    .filter(port ->
+                        port.getProtocol() == PortConfig.Protocol.TCP
+                            && port.getPublishedPort() > 0)
+                    .map(PortConfig::getPublishedPort)
+                    .toList())
             .build());
   }
 
@@ -322,11 +290,10 @@ public final class SwarmDrawing implements ObjectDrawing, SwarmObserver {
     rows.advanceTo(commit.timeNanos());
     apply(commit, canvas.groupOf(commit.node())).forEach(canvas::unitChanged);
     workloads.flush();
-    // A busy client of configs or secrets changes no route.
+    // A busy client of configs or secrets moves no task.
     if (!commit.events().stream()
         .allMatch(event -> event.object() instanceof Config || event.object() instanceof Secret)) {
       placementChanged = true;
-      canvas.routesChanged();
     }
   }
 

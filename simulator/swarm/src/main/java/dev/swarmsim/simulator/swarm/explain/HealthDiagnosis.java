@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.swarm.explain;
 
+import dev.swarmsim.scheduler.agent.TaskError;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
@@ -22,7 +23,7 @@ final class HealthDiagnosis {
   }
 
   private static Optional<UnitCause> unhealthy(Task task, String effect) {
-    if (!task.getStatus().getErr().contains("unhealthy container")) {
+    if (TaskError.of(task.getStatus().getErr()) != TaskError.UNHEALTHY) {
       return Optional.empty();
     }
     return Optional.of(

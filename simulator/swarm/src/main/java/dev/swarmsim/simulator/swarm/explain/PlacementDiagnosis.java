@@ -113,7 +113,7 @@ final class PlacementDiagnosis {
               "no new tasks are accepted by " + names,
               Quantities.names(nodes.stream().map(PlacementDiagnosis::availability).toList()),
               "bring the node back, or run docker node update --availability active");
-      case "resources" ->
+      case NodeVerdict.RESOURCES ->
           new UnitCause(
               Kind.NO_ROOM,
               "the reservations do not fit on " + names,
@@ -122,7 +122,7 @@ final class PlacementDiagnosis {
                   + " count");
       case "host ports" ->
           new UnitCause(
-              Kind.NO_ROOM,
+              Kind.UNPLACED,
               "another task uses a host port on " + names,
               options(
                   "--publish mode=host,published=",
@@ -132,7 +132,7 @@ final class PlacementDiagnosis {
                   + " --update-order stop-first");
       case "max replicas" ->
           new UnitCause(
-              Kind.NO_ROOM,
+              Kind.UNPLACED,
               "the replica limit is reached on " + names,
               "--replicas-max-per-node " + placement.getMaxReplicas(),
               "raise the limit, lower --replicas, or add a node; start-first updates need room for"

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.swarm.explain;
 
 import dev.swarmsim.scheduler.Defaults;
+import dev.swarmsim.scheduler.agent.TaskError;
 import dev.swarmsim.scheduler.allocator.AllocationExplanation;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.NodeStatus;
@@ -28,9 +29,6 @@ import java.util.function.Function;
 
 /** Collects the conclusions of all policies for one query, and merges those that tasks share. */
 final class PolicyDiagnosis {
-  /** Only this text of Docker tells a container that never ran from one that has exited. */
-  private static final String START_FAILED = "starting container failed";
-
   private final StoreCommit latest;
   private final Set<String> silentNodes;
   private final StoreView store;
@@ -140,7 +138,8 @@ final class PolicyDiagnosis {
 
   private static Kind failure(Task task) {
     boolean rejected = task.getStatus().getState() == TaskState.REJECTED;
-    return rejected || task.getStatus().getErr().startsWith(START_FAILED)
+    TaskError error = TaskError.of(task.getStatus().getErr());
+    return rejected || error == TaskError.NOT_STARTED || error == TaskError.NO_ADDRESS
         ? Kind.CANNOT_START
         : Kind.EXITED;
   }

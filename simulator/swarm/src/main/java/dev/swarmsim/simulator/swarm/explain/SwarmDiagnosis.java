@@ -27,8 +27,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Passes the conclusions of {@code explain} on as reasons. It needs no recorded history. */
-public record SwarmDiagnosis(SimWorld world, Supplier<Optional<StoreView>> liveStore)
+/**
+ * Passes the conclusions of {@code explain} on as reasons. It needs no recorded history.
+ *
+ * @param committed the newest committed objects; a manager that has just restarted has older ones
+ */
+public record SwarmDiagnosis(SimWorld world, Supplier<Optional<StoreView>> committed)
     implements Diagnosis {
   @Override
   public Optional<FactReason> ofNode(String node) {
@@ -36,8 +40,18 @@ public record SwarmDiagnosis(SimWorld world, Supplier<Optional<StoreView>> liveS
   }
 
   @Override
+  public boolean hasNothingToDrain(String node) {
+    Optional<StoreView> store = committed.get();
+    return store.isPresent()
+        && store.get().all(ObjectKind.NODE).stream()
+            .filter(one -> one.getDescription().getHostname().equals(node))
+            .flatMap(one -> store.get().tasksOfNode(one.getId()).stream())
+            .noneMatch(task -> task.getDesiredStateValue() <= TaskState.RUNNING_VALUE);
+  }
+
+  @Override
   public List<FactReason> ofShortfall(String workload, Goal goal) {
-    Optional<StoreView> store = liveStore.get().or(world.groups()::latestStore);
+    Optional<StoreView> store = committed.get();
     if (store.isEmpty()) {
       return List.of();
     }
@@ -94,10 +108,7 @@ public record SwarmDiagnosis(SimWorld world, Supplier<Optional<StoreView>> liveS
   @Override
   public Optional<String> latestRelease(String workload) {
     Optional<Service> found =
-        liveStore
-            .get()
-            .or(world.groups()::latestStore)
-            .flatMap(store -> store.named(ObjectKind.SERVICE, workload));
+        committed.get().flatMap(store -> store.named(ObjectKind.SERVICE, workload));
     if (found.isEmpty()) {
       return Optional.empty();
     }

@@ -190,7 +190,7 @@ public final class AgentHost {
       daemon.machine().agentState(agent::saved);
       if (!wasInSession || !isHeartbeat(next)) {
         // Routes follow the agent's tasks.
-        daemon.process().changes().report(WorldPart.CONTAINERS);
+        daemon.machine().containers().platform().changes().report(WorldPart.CONTAINERS);
       }
       wasInSession |= agent.isInSession();
     }

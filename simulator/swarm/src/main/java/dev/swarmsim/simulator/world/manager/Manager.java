@@ -360,6 +360,7 @@ public final class Manager implements RaftHost.Application, MemberList {
     daemon.applied(store(), events);
     if (world.groups().firstToCommit(group, entry.index())) {
       world.groups().committedTo(store());
+      world.groups().publish(events);
       world
           .listener()
           .committed(

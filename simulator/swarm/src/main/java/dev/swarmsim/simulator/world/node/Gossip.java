@@ -110,14 +110,24 @@ public final class Gossip {
   }
 
   private List<Task> remoteTasks(Machine viewer, Machine owner) {
-    OptionalLong cut = cut(viewer, owner);
+    return remoteTasks(owner, cut(viewer, owner), !viewer.up());
+  }
+
+  private List<Task> remoteTasks(Machine owner, OptionalLong cut, boolean frozen) {
     if (cut.isEmpty()) {
       return serving(owner).stream().filter(task -> hasSpread(owner, task)).toList();
     }
-    boolean frozen = !viewer.up();
+
     return frozen || !network.changes().hasCome(cut.getAsLong() + SUSPICION_NANOS)
         ? asOf(owner, cut.getAsLong())
         : List.of();
+  }
+
+  /** Returns the tasks of a machine that all running others know, while the network is intact. */
+  public List<Task> announced(Machine owner) {
+    long downNanos = downSince(owner);
+    return remoteTasks(
+        owner, downNanos == NEVER ? OptionalLong.empty() : OptionalLong.of(downNanos), false);
   }
 
   /** Returns whether a machine counts another as a live member. */

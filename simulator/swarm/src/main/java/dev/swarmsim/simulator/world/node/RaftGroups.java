@@ -2,16 +2,20 @@ package dev.swarmsim.simulator.world.node;
 
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.scheduler.store.Store;
+import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
 import dev.swarmsim.simulator.repair.DataVersion;
 import dev.swarmsim.simulator.repair.WriteJournal;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -20,6 +24,8 @@ import java.util.random.RandomGenerator;
  * clusters.
  */
 public final class RaftGroups {
+  private final List<Consumer<StoreEvent<?>>> commitListeners = new ArrayList<>();
+
   private final Map<Long, String> members = new TreeMap<>();
   private final Map<String, Integer> ages = new TreeMap<>();
 
@@ -174,5 +180,17 @@ public final class RaftGroups {
         .map(lastGroups::get)
         .max(Comparator.comparingInt(this::age))
         .map(states::get);
+  }
+
+  /** Adds a listener for the events of each transaction that any group commits. */
+  public void onCommit(Consumer<StoreEvent<?>> listener) {
+    commitListeners.add(listener);
+  }
+
+  /** Passes on the events of a transaction that no member has applied before. */
+  public void publish(List<StoreEvent<?>> events) {
+    for (int i = 0; i < commitListeners.size(); i++) {
+      events.forEach(commitListeners.get(i));
+    }
   }
 }

@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.net.PacketFilters;
 import dev.swarmsim.simulator.net.PacketRule;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.Machine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -106,6 +107,17 @@ public final class IngressRouter {
         .toList();
   }
 
+  /** Returns where a TCP port of the mesh leads for some tasks of a machine that can be reached. */
+  List<Route> routesTo(Machine owner, List<Task> tasks, int port) {
+    var routes = new ArrayList<Route>();
+    for (Task task : tasks) {
+      var backend = new Gossip.Known(task, owner);
+      ingress(backend, PortConfig.Protocol.TCP, port)
+          .ifPresent(target -> routes.add(forward(owner, backend, target, (_, _) -> true)));
+    }
+    return routes;
+  }
+
   private boolean tunnelIsOpen(Machine from, Machine to) {
     return gossip.tunnels(from, to, false);
   }
@@ -152,7 +164,7 @@ public final class IngressRouter {
   }
 
   /** Returns the route if the machine decides it without the routing mesh. */
-  private Optional<Route> local(Machine entry, PortConfig.Protocol protocol, int port) {
+  Optional<Route> local(Machine entry, PortConfig.Protocol protocol, int port) {
     if (!entry.powered()) {
       return Optional.of(new Route.Silent(entry.hostname() + " has no power"));
     }
