@@ -14,7 +14,7 @@ import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.read.Vocabularies;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +72,16 @@ final class SeenExpectations {
       }
     }
 
+    for (StageHistory.Drain drain : session.drains) {
+      long afterNanos = drain.fromNanos() / SECOND_NANOS * SECOND_NANOS;
+      long withinNanos =
+          (Math.ceilDiv(drain.toNanos(), SECOND_NANOS) + 1) * SECOND_NANOS - afterNanos;
+      names
+          .condition("running(on %s) == %s".formatted(drain.node(), drain.running()))
+          .ifPresent(that ->
+              eventually.add(new Expectations.Eventually(afterNanos, withinNanos, that, 0)));
+    }
+
     var at = new ArrayList<Expectations.Moment>();
     for (String text :
         Stream.concat(workloadsAtEnd(session).stream(), nodesAtEnd(session).stream()).toList()) {
@@ -109,46 +119,38 @@ final class SeenExpectations {
   }
 
   private static List<String> nodesAtEnd(StageHistory session) {
-    // Whether the last command that named each touched node has drained it.
-    var drained = new LinkedHashMap<String, Boolean>();
+    var touched = new LinkedHashSet<String>();
     for (SessionInput input : session.inputs) {
       Action action = input.step.action();
       if (action instanceof Fault) {
         for (Target target : ActionTargets.of(action)) {
-          List<String> hit = target == Target.Group.ALL ? session.nodes() : target.names();
-          hit.forEach(node -> drained.putIfAbsent(node, false));
+          touched.addAll(target == Target.Group.ALL ? session.nodes() : target.names());
         }
       }
-      var drains = new ArrayList<>(ActionTargets.drained(action, session.nodes()));
-      // The drain of a real kubectl is saved as a cordon and the deletion of the node's pods.
-      ActionTargets.emptied(action, session.nodes()).stream()
-          .filter(session::hasNothingToDrain)
-          .forEach(drains::add);
-      ActionTargets.mentioned(action, session.nodes())
-          .forEach(node -> drained.put(node, drains.contains(node)));
+      touched.addAll(ActionTargets.mentioned(action, session.nodes()));
     }
     Facts facts = session.facts();
     var conditions = new ArrayList<String>();
-    if (drained.size() > MAX_NODES) {
+    if (touched.size() > MAX_NODES) {
       conditions.add(
           "up(managers) == %s and up(workers) == %s"
               .formatted(facts.managersUp(), facts.workersUp()));
-      drained.values().removeIf(isDrained -> !isDrained);
+      touched.removeIf(node -> !session.isDrained(node));
     }
-    drained.forEach((node, isDrained) -> {
+    for (String node : touched) {
       var parts =
           new ArrayList<>(List.of((facts.up(node) ? "up(%s)" : "not up(%s)").formatted(node)));
       if (facts.known(new Fact.State(node)).isPresent()) {
         parts.add("node(%s) == %s".formatted(node, NodeStates.word(facts.node(node))));
         parts.add("role(%s) == %s".formatted(node, NodeStates.word(facts.role(node))));
       }
-      if (isDrained) {
+      if (session.isDrained(node)) {
         parts.add(
             "running(on %s) == %s"
                 .formatted(node, facts.running(Optional.empty(), Optional.of(node))));
       }
       conditions.add(String.join(" and ", parts));
-    });
+    }
     return conditions;
   }
 

@@ -52,6 +52,10 @@ final class StageHistory implements ClusterObserver {
   private static final long SAMPLE_NANOS = 50_000_000;
 
   private static final int MAX_SHORTAGES = 100;
+  private static final int MAX_DRAINS = 100;
+
+  /** A node that was drained for some time, and how much still ran there when that ended. */
+  record Drain(String node, long fromNanos, long toNanos, int running) {}
 
   private final SimStage stage;
   private final long bootNanos;
@@ -59,6 +63,12 @@ final class StageHistory implements ClusterObserver {
   private final ShortPeriods downtime;
   private final List<ShortPeriods.Period> shortages = new ArrayList<>();
   private long activeNanos;
+
+  /** Since when each node is drained or cordoned. */
+  private final Map<String, Long> closedNanos = new TreeMap<>();
+
+  /** The drains that a later command has ended. */
+  final List<Drain> drains = new ArrayList<>();
 
   final List<SessionInput> inputs = new ArrayList<>();
 
@@ -160,11 +170,31 @@ final class StageHistory implements ClusterObserver {
   /** Adds input at the present time. */
   SessionInput add(Optional<String> id, Action action, Optional<Long> forNanos) {
     activeNanos = nowNanos();
+    followDrains(action);
     inputs.add(new SessionInput(new Step(id, nowNanos(), action, forNanos, 0)));
     SessionInput input = inputs.getLast();
     input.line = stage.commands().terminal().acting();
     input.line.ifPresent(line -> line.onRead(input.fromShell::put));
     return input;
+  }
+
+  private void followDrains(Action action) {
+    for (String node : ActionTargets.mentioned(action, nodes())) {
+      if (ActionTargets.closes(action)) {
+        closedNanos.putIfAbsent(node, nowNanos());
+      } else if (ActionTargets.reopens(action) && closedNanos.containsKey(node)) {
+        long fromNanos = closedNanos.remove(node);
+        if (hasNothingToDrain(node) && drains.size() < MAX_DRAINS) {
+          int running = facts().running(Optional.empty(), Optional.of(node));
+          drains.add(new Drain(node, fromNanos, nowNanos(), running));
+        }
+      }
+    }
+  }
+
+  /** Returns whether a node is drained now, also by a cordon and the deletion of its pods. */
+  boolean isDrained(String node) {
+    return closedNanos.containsKey(node) && hasNothingToDrain(node);
   }
 
   /** A line of the terminal has just been added as a command. */
@@ -248,7 +278,7 @@ final class StageHistory implements ClusterObserver {
     return images;
   }
 
-  boolean hasNothingToDrain(String node) {
+  private boolean hasNothingToDrain(String node) {
     return stage.cluster().diagnosis().hasNothingToDrain(node);
   }
 

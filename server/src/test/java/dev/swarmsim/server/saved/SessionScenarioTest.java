@@ -69,6 +69,20 @@ class SessionScenarioTest {
     assertFalse(passes(text + "images: {\"shop:2\": {missing: true}}"));
   }
 
+  @Test
+  void drainThatHasEndedIsStillExpected() throws ScenarioException {
+    String text =
+        swarm()
+            .type("docker service create -d --name web --replicas 6 nginx", PAUSE)
+            .type("docker node update --availability drain m2", PAUSE)
+            .type("docker node update --availability active m2", PAUSE)
+            .save(false)
+            .text();
+
+    assertTrue(passes(text));
+    assertFalse(passes(text.replaceFirst(".*--availability drain.*\n", "")));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"--availability drain", "restart: "})
   void savedSessionFailsWithoutAStepThatChangedANode(String step) throws ScenarioException {
@@ -85,13 +99,15 @@ class SessionScenarioTest {
     assertFalse(passes(text.replaceFirst(".*" + step + ".*\n", "")));
   }
 
-  @Test
-  void nodeThatWasEmptiedByHandMustEndEmpty() throws ScenarioException {
+  @ParameterizedTest
+  @ValueSource(strings = {"get node", "uncordon"})
+  void nodeThatWasEmptiedByHandMustBecomeEmpty(String later) throws ScenarioException {
     String text =
         new TypedSession(TypedSession.KUBERNETES, SEED)
             .type("kubectl create deployment web --image nginx --replicas 6", PAUSE)
             .type("kubectl cordon w1", PAUSE)
             .type("kubectl delete pod --field-selector spec.nodeName=w1", 2 * PAUSE)
+            .type("kubectl " + later + " w1", PAUSE)
             .save(false)
             .text();
 

@@ -92,9 +92,7 @@ public record ComparisonSummary(Outages swarm, Outages kubernetes) {
     return gaps.stream()
         .filter(gap -> gap.more().amount() > 0)
         .max(Comparator.comparingDouble(gap -> gap.measure().size(gap.more().amount())))
-        .map(gap ->
-            "The two differ by less than a tenth, or by less than 2 seconds or requests. %s %s."
-                .formatted(gap.worse(), gap.both()))
+        .map(Gap::alike)
         .orElse("Neither has had an outage that these figures count.");
   }
 
@@ -136,8 +134,16 @@ public record ComparisonSummary(Outages swarm, Outages kubernetes) {
       return "%s: it %s.".formatted(claim, both());
     }
 
+    String alike() {
+      String claim =
+          measure == Measure.REQUESTS
+              ? "About as many requests failed on both"
+              : "Both were %s for about as long".formatted(measure.label);
+      return "%s: %s %s.".formatted(claim, worse, both());
+    }
+
     /** Continues a sentence whose subject is the worse side. */
-    String both() {
+    private String both() {
       String verb = measure == Measure.REQUESTS ? "lost" : "spent";
       return "%s %s, while %s %s %s".formatted(verb, causes(more), better, verb, causes(less));
     }

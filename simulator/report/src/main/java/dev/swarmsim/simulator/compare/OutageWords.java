@@ -30,7 +30,8 @@ final class OutageWords {
           case NOT_READY -> "with a container of %s that was not ready";
           case STOPPING, REPLACING -> "replacing a task of %s that was told to stop";
           case NOT_CREATED, UNSCHEDULED, STARTING -> "starting a new task of %s";
-          case UNPLACED, CONSTRAINED, NO_ROOM, NO_NODE_LEFT -> "without a suitable node for %s";
+          case NO_NODE_LEFT -> "lacking a lost task of %s, which no other node could have taken";
+          case UNPLACED, CONSTRAINED, NO_ROOM -> "without a suitable node for %s";
           case NO_CONTROLLER, NO_SCHEDULER -> "without a working controller or scheduler";
           case NOT_FORWARDED -> "at ports that led to no container";
           case ROUTED_TO_LOST_NODE -> "by sending them to %s, which had no power";

@@ -34,10 +34,10 @@ class ComparedFiguresTest {
 
   @Tag("slow")
   @ParameterizedTest
-  @ValueSource(ints = {1000})
-  void soTheyDoForManyScenarios(int defaultSeed) throws ScenarioException {
-    int first = Integer.getInteger("swarmsim.seed", defaultSeed);
-    int count = Integer.getInteger("swarmsim.cases", 200);
+  @ValueSource(ints = {0, 1, 2, 3, 4})
+  void soTheyDoForManyScenarios(int part) throws ScenarioException {
+    int count = 40;
+    int first = Integer.getInteger("swarmsim.seed", 1000) + part * count;
     var wrong = new ArrayList<String>();
     for (int seed = first; seed < first + count; seed++) {
       List<String> differences = differences(seed);

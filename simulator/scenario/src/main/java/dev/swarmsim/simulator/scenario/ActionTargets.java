@@ -35,12 +35,14 @@ public final class ActionTargets {
     return words(action).contains("drain") ? mentioned(action, nodes) : List.of();
   }
 
-  /** Returns those of some nodes that a command cordons, or whose pods it selects. */
-  public static List<String> emptied(Action action, List<String> nodes) {
-    List<String> words = words(action);
-    return words.contains("cordon") || words.contains("spec.nodeName")
-        ? mentioned(action, nodes)
-        : List.of();
+  /** Returns whether a command drains or cordons the nodes that it mentions. */
+  public static boolean closes(Action action) {
+    return words(action).contains("drain") || words(action).contains("cordon");
+  }
+
+  /** Returns whether a command lets the nodes that it mentions take work again. */
+  public static boolean reopens(Action action) {
+    return words(action).contains("uncordon") || words(action).contains("active");
   }
 
   private static List<String> words(Action action) {
