@@ -184,7 +184,22 @@ final class ComparedSide {
     }
     failing.setLevel(nowNanos(), level);
     if (!failures.isEmpty()) {
-      blame(failing, FactReason.merged(failures).getFirst());
+      blameForRequests(FactReason.merged(failures).getFirst());
+    }
+  }
+
+  private void blameForRequests(FactReason reason) {
+    boolean noQuorum =
+        cluster
+            .writeObstacle()
+            .filter(one -> one.kind() == Kind.MEMBERS_DOWN || one.kind() == Kind.MEMBERS_CUT_OFF)
+            .isPresent();
+    if (noQuorum
+        && reason.kind() == Kind.ROUTED_TO_LOST_NODE
+        && cluster.diagnosis().routesNeedWrites()) {
+      failing.setReason(Kind.FROZEN.of(reason.names()), OutageWords.ofFrozenRoutes(reason));
+    } else {
+      blame(failing, reason);
     }
   }
 

@@ -9,11 +9,19 @@ final class OutageWords {
 
   private OutageWords() {}
 
+  /** Words the routes to lost nodes that stay because no change can be stored. */
+  static String ofFrozenRoutes(FactReason reason) {
+    return "by sending them to %s, since it cannot change its routes without a quorum"
+        .formatted(names(reason));
+  }
+
+  private static String names(FactReason reason) {
+    return reason.names().size() > MAX_NAMES
+        ? reason.names().size() + " nodes"
+        : String.join(" and ", reason.names().stream().map(ComparedSide::shortName).toList());
+  }
+
   static String of(FactReason reason, ClusterWords words) {
-    String names =
-        reason.names().size() > MAX_NAMES
-            ? reason.names().size() + " nodes"
-            : String.join(" and ", reason.names().stream().map(ComparedSide::shortName).toList());
     String quote = reason.quote().isEmpty() ? "" : " (" + reason.quote() + ")";
     String text =
         switch (reason.kind()) {
@@ -46,6 +54,6 @@ final class OutageWords {
           case NO_LEADER, FROZEN, NOT_FORWARDED, NOT_SERVED -> true;
           default -> false;
         };
-    return words.sentence(text).replace("%s", names) + (quotes ? quote : "");
+    return words.sentence(text).replace("%s", names(reason)) + (quotes ? quote : "");
   }
 }

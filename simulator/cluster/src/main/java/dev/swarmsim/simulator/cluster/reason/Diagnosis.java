@@ -25,6 +25,11 @@ public interface Diagnosis {
     return false;
   }
 
+  /** Returns whether nodes learn of new routes only through a write to the cluster. */
+  default boolean routesNeedWrites() {
+    return false;
+  }
+
   /** Returns whether a node has no unit that a drain would move. */
   default boolean hasNothingToDrain(String node) {
     return false;

@@ -101,6 +101,11 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
   }
 
   @Override
+  public boolean routesNeedWrites() {
+    return true;
+  }
+
+  @Override
   public boolean hasNothingToDrain(String node) {
     return cluster.objects().podsOn(node).stream().noneMatch(DrainReasons::isEvicted);
   }
