@@ -399,7 +399,7 @@ class TwinTest {
         "crash: w1|Kubernetes was short of replicas for longer: it spent [45]# s noticing the loss"
             + " of w1 and 30# s giving w1 time to return, while Swarm spent ## s noticing the loss"
             + " of w1 and # s in the restart delay.",
-        "crash: [m1, w1]|More requests failed on Kubernetes: it lost ## by sending them to w1, "
+        "crash: [m1, w1]|More requests failed on Kubernetes: it lost ## by sending them to w1,"
             + " since it cannot change its routes without a quorum, while Swarm lost # by sending"
             + " them to w1, which had no power.",
         "die: Shop_web.1|Swarm was short of replicas for longer: it spent # s restarting containers"
