@@ -13,6 +13,9 @@ import java.util.Optional;
 public final class ReactionWait {
   private static final long INTERVAL_NANOS = Claim.MARGIN_NANOS / 2;
 
+  /** A look visits all containers, so each so many lengthen the wait for a pending reaction. */
+  private static final int CONTAINERS_PER_INTERVAL = 500;
+
   private final SimCluster cluster;
   private final List<Condition> conditions;
   private long stepNanos = -1;
@@ -42,6 +45,12 @@ public final class ReactionWait {
     long limitNanos = stepNanos + PendingReaction.MAX_NANOS;
     while (quietLooks < 2 && lookNanos <= Math.min(unchangedUntilNanos, limitNanos)) {
       quietLooks = look(lookNanos).isPresent() ? 0 : quietLooks + 1;
+      if (quietLooks == 0) {
+        int containers = cluster.facts().running(Optional.empty(), Optional.empty());
+        long laterNanos = lookNanos + INTERVAL_NANOS * (containers / CONTAINERS_PER_INTERVAL);
+        // The last two looks before the limit are never left out.
+        lookNanos = Math.max(lookNanos, Math.min(laterNanos, limitNanos - 2 * INTERVAL_NANOS));
+      }
       lookNanos += quietLooks < 2 ? INTERVAL_NANOS : 0;
     }
     return Math.min(lookNanos, limitNanos);
