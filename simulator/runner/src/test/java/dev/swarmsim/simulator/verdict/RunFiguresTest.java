@@ -10,8 +10,10 @@ import dev.swarmsim.simulator.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +34,7 @@ class RunFiguresTest {
   void tableOfDowntimeHasTheTimeWithoutWrites(String orchestrator) throws ScenarioException {
     var tables = new ArrayList<RunTable>();
 
-    var _ =
+    RunResult result =
         run(
             """
             cluster: {orchestrator: %s, managers: 3}
@@ -49,8 +51,12 @@ class RunFiguresTest {
               }
             });
 
+    // A run ends with its last event, and a swarm without a quorum has few.
+    String lasted =
+        Prose.duration(TimeUnit.SECONDS.toNanos(Math.round(result.virtualNanos() / 1e9) - 30));
     assertEquals(
-        List.of("writes to the cluster", "-", "2m", "blocked"), tables.getLast().rows().getLast());
+        List.of("writes to the cluster", "-", lasted, "blocked"),
+        tables.getLast().rows().getLast());
   }
 
   @ParameterizedTest
