@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.engine;
 
+import dev.swarmsim.simulator.wording.Gap;
+
 /** Receives the output and exit code of a process, in virtual time on the simulation thread. */
 public interface ExecReader {
   /** Discards all output. */
@@ -27,6 +29,12 @@ public interface ExecReader {
     printed(error.getMessage() + "\r\n", false);
     ended(exitCode);
   }
+
+  /**
+   * Called before the end if the process has needed something that is not simulated, so that its
+   * output and exit code may differ from the real ones. Internal: not a supported API.
+   */
+  default void lacked(Gap gap) {}
 
   /** Called when the process exits. */
   void ended(int exitCode);

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.machine;
 
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,9 @@ public interface CommandConsole {
    * @throws java.io.UncheckedIOException if its directory is missing, or the machine has no room
    */
   void write(String path, String content);
+
+  /** Reports that the command needs something that is not simulated, which ends the whole line. */
+  default void lacks(Gap gap) {}
 
   /** Records that the command would not do the same in a step of its client, without a shell. */
   default void usesShell() {}
