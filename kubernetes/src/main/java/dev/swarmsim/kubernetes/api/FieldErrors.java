@@ -14,6 +14,9 @@ public final class FieldErrors {
   /** The value of an error that shows none. */
   public static final Object OMITTED = new Object();
 
+  /** The reason of a cause that Kubernetes does not have. */
+  public static final String NOT_SIMULATED = "FieldValueNotSimulated";
+
   private static final int MAX_ERRORS = 100;
 
   private final Set<Tree> causes = new LinkedHashSet<>();
@@ -30,6 +33,11 @@ public final class FieldErrors {
             ? "Invalid value"
             : "Invalid value: " + TreeJson.of(value),
         detail);
+  }
+
+  /** Rejects a value that Kubernetes accepts. */
+  public void notSimulated(String field, Object value, String detail) {
+    add("NotSimulated", field, "Invalid value: " + TreeJson.of(value), detail);
   }
 
   public void forbidden(String field, String detail) {

@@ -228,7 +228,11 @@ final class JobRules implements KindRules {
         try {
           CronSchedule.parse(schedule.text().replaceFirst("^(CRON_)?TZ=\\S+ ", ""));
         } catch (IllegalArgumentException malformed) {
-          schedule.invalid(malformed.getMessage());
+          if (schedule.text().startsWith("@every ")) {
+            schedule.notSimulated(malformed.getMessage());
+          } else {
+            schedule.invalid(malformed.getMessage());
+          }
         }
         schedule.invalidIf(
             schedule.text().contains("TZ"),

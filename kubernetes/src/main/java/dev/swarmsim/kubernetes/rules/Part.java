@@ -167,6 +167,10 @@ public final class Part {
     errors.invalid(path(), value, detail);
   }
 
+  void notSimulated(String detail) {
+    errors.notSimulated(path(), value, detail);
+  }
+
   void invalidIf(boolean fails, String detail) {
     if (fails) {
       invalid(detail);

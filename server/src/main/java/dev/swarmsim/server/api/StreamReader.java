@@ -3,6 +3,7 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.wording.Gap;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -31,6 +32,12 @@ record StreamReader(
   void fail(String error) {
     new StreamReader(outlet, terminal, true, errors).printed(error + "\r\n", false);
     outlet.end();
+  }
+
+  @Override
+  public void lacked(Gap gap) {
+    // A terminal has one stream for both.
+    printed("swarmsim: " + gap.sentence() + (terminal ? "\r\n" : "\n"), !terminal);
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.plane.StreamProxy;
+import dev.swarmsim.simulator.wording.Gap;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.ArrayList;
@@ -166,6 +167,11 @@ final class PodStreams implements StreamProxy.Reader {
       return CompletableFuture.completedFuture(null);
     });
     early.forEach(action -> action.accept(client));
+  }
+
+  @Override
+  public void lacked(Gap gap) {
+    output(2, "swarmsim: " + gap.sentence() + (http.flag("tty") ? "\r\n" : "\n"));
   }
 
   @Override

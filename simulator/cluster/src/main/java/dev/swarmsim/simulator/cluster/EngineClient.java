@@ -9,10 +9,12 @@ import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandConsole;
 import dev.swarmsim.simulator.machine.ConsoleClient;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -40,6 +42,13 @@ public record EngineClient(
   }
 
   @Override
+  public CompletableFuture<Result> runJudging(
+      String node, String line, Consumer<Result> clients, Runnable rejected) {
+    List<String> args = DockerCommandLine.parse(line);
+    return launch(node, docker -> docker.start(args), rejected).result();
+  }
+
+  @Override
   public Running start(String node, String line) {
     return start(node, DockerCommandLine.parse(line));
   }
@@ -50,7 +59,7 @@ public record EngineClient(
    * @param args the arguments after {@code docker}
    */
   public Running start(String node, List<String> args) {
-    return launch(node, docker -> docker.start(args));
+    return launch(node, docker -> docker.start(args), () -> {});
   }
 
   @Override
@@ -60,7 +69,8 @@ public record EngineClient(
         docker -> {
           var user = new ConsoleUser(console, docker.logins());
           return docker.start(arguments, console.variables(), user, user);
-        });
+        },
+        () -> {});
   }
 
   /** The files and streams of a shell, with the logins of this user. */
@@ -98,6 +108,16 @@ public record EngineClient(
     }
 
     @Override
+    public void lacks(Gap gap) {
+      console.lacks(gap);
+    }
+
+    @Override
+    public void missed(String reference) {
+      console.missed(reference);
+    }
+
+    @Override
     public boolean forwardsCtrlC() {
       return true;
     }
@@ -113,9 +133,11 @@ public record EngineClient(
     }
   }
 
-  private Running launch(String node, Function<DockerCli, DockerCli.Running> command) {
+  private Running launch(
+      String node, Function<DockerCli, DockerCli.Running> command, Runnable rejected) {
     Optional<Engine> engine = engines.apply(node);
     if (engine.isEmpty()) {
+      rejected.run();
       String error =
           "Cannot connect to the Docker daemon at tcp://%s:2375. Is the docker daemon running?\n"
               .formatted(node);
@@ -124,7 +146,14 @@ public record EngineClient(
     }
     DockerCli.Running running = command.apply(commands.apply(engine.get()));
     return new Running(
-        running.result().thenApply(end -> new Result(end.exitCode(), end.stdout(), end.stderr())),
+        running
+            .result()
+            .thenApply(end -> {
+              if (running.wasRejected()) {
+                rejected.run();
+              }
+              return new Result(end.exitCode(), end.stdout(), end.stderr());
+            }),
         running::interrupt);
   }
 }

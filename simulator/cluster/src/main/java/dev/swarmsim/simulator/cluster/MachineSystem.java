@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.simulator.container.shell.MachineProgram;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,20 @@ public interface MachineSystem {
   /** Returns a sentence on what the output of a client's command lacks on this machine. */
   Optional<String> noteOnCommand(String client, List<String> arguments);
 
-  /** Returns what a client has not found, although a real machine has it, as a sentence. */
-  Optional<String> missedBy(String client, List<String> arguments, String errors);
+  /** Returns a gap if a real machine has the object that a client has not found by this name. */
+  default Optional<Gap> absent(String client, String name) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns nothing.
+   *
+   * @deprecated never called; use {@link #absent}
+   */
+  @Deprecated
+  default Optional<String> missedBy(String client, List<String> arguments, String errors) {
+    return Optional.empty();
+  }
 
   /** Returns its own programs, by their names. */
   Map<String, MachineProgram> programs();

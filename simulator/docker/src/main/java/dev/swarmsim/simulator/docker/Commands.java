@@ -88,7 +88,7 @@ final class Commands {
       throw rejected;
     } catch (EngineException invalid) {
       parsed.release();
-      throw DockerException.daemon(invalid.getMessage());
+      throw DockerException.daemon(invalid.getMessage()).because(List.of(invalid));
     }
   }
 
@@ -184,7 +184,9 @@ final class Commands {
     }
     String name = group + " " + args.get(1);
 
-    if (!TABLE.containsKey(name)) {
+    if (name.equals("volume update")) {
+      throw DockerException.notSimulated("docker " + name);
+    } else if (!TABLE.containsKey(name)) {
       throw DockerException.refusal("docker: unknown command: docker " + name + usage);
     }
     return 2;

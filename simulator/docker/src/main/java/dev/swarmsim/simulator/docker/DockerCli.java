@@ -198,6 +198,7 @@ public final class DockerCli {
     private final CommandContext context;
     private final IntFunction<DockerResult> results;
     private final CompletableFuture<DockerResult> result = new CompletableFuture<>();
+    private boolean rejected;
 
     private Running(CommandContext context, IntFunction<DockerResult> results) {
       this.context = context;
@@ -207,6 +208,14 @@ public final class DockerCli {
     /** Completes when the command ends. */
     public CompletableFuture<DockerResult> result() {
       return result;
+    }
+
+    /**
+     * Returns whether the command has failed only with errors that had no effect. Earlier requests
+     * of it may have had one. Internal: not a supported API.
+     */
+    public boolean wasRejected() {
+      return rejected;
     }
 
     /** Interrupts the command like Ctrl-C. Changes that were already sent remain. */
@@ -227,17 +236,23 @@ public final class DockerCli {
         result.complete(results.apply(0));
         return;
       }
+      DockerException summary = DockerException.refusal("").because(List.of(failure));
+      summary.gap().ifPresent(context.streams()::lacks);
+      summary.causes().forEach(one -> one.missingContainer().ifPresent(context.streams()::missed));
+      rejected =
+          !summary.causes().isEmpty()
+              && summary.causes().stream().allMatch(EngineException::isRejection);
       switch (Futures.cause(failure)) {
-        case DockerException rejected -> {
-          context.printError(rejected.getMessage());
-          result.complete(results.apply(rejected.exitCode()));
+        case DockerException error -> {
+          context.printError(error.getMessage());
+          result.complete(results.apply(error.exitCode()));
         }
         case UncheckedIOException unreadable -> {
           context.printError(unreadable.getMessage());
           result.complete(results.apply(1));
         }
-        case EngineException rejected -> {
-          context.printError(DockerException.DAEMON + rejected.getMessage());
+        case EngineException error -> {
+          context.printError(DockerException.DAEMON + error.getMessage());
           result.complete(results.apply(1));
         }
         case ArchiveException malformed -> {

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.docker;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.OptionSpec;
@@ -34,12 +35,13 @@ final class FlagParser {
     } catch (MissingParameterException valueMissing) {
       throw bad(command, "flag needs an argument: " + lastFlag(words));
     } catch (ParameterException invalid) {
-      throw bad(command, complaint(invalid));
+      throw bad(command, complaint(invalid))
+          .because(Optional.ofNullable(invalid.getCause()).stream().toList());
     }
   }
 
   private static DockerException unknown(Subcommand command, String word) {
-    String flag = word.split("=", 2)[0];
+    String flag = word.startsWith("--") ? word.split("=", 2)[0] : word.substring(0, 2);
     if (UnsimulatedFlags.has(command.name(), flag)) {
       return DockerException.notSimulated(flag);
     }

@@ -1,28 +1,47 @@
 package dev.swarmsim.simulator.docker;
 
-import java.util.List;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import dev.swarmsim.simulator.wording.NameTable;
 
 /** Flags of docker 28.2 that are not simulated, so that they are not reported as unknown. */
 final class UnsimulatedFlags {
-  private static final SortedMap<String, SortedSet<String>> FLAGS = new TreeMap<>();
-
-  static {
-    put("docker swarm ca", List.of("--ca-cert", "--ca-key", "--external-ca"));
-    put("docker network create", List.of("--ipv4"));
-  }
+  /** A row has the names of commands, a colon, and their flags. */
+  private static final String FLAGS =
+      """
+      attach, run: --detach-keys --sig-proxy
+      build: --add-host --cache-from --cgroup-parent --compress --cpu-period --cpu-quota -c
+      build: --cpu-shares --cpuset-cpus --cpuset-mems --iidfile --isolation --memory -m
+      build: --memory-swap --network --security-opt --shm-size --squash --ulimit
+      build, create, pull, push, run: --disable-content-trust
+      container inspect: --size -s
+      cp: --follow-link -L
+      create, run: --attach -a --blkio-weight-device --cidfile --cpu-count --cpu-percent --gpus
+      create, run: --device-read-bps --device-read-iops --device-write-bps --device-write-iops
+      create, run: --io-maxbandwidth --io-maxiops --kernel-memory --label-file --pull --quiet -q
+      create, run: --use-api-socket
+      create, run, update: --cpu-rt-period --cpu-rt-runtime
+      create, history, image inspect, import, load, pull, push, rmi, run, save: --platform
+      exec: --detach-keys --env-file
+      history: --human -H
+      images: --digests --tree
+      network connect: --gw-priority
+      network create: --ipv4
+      plugin ls: --no-trunc
+      pull: --all-tags -a
+      restart, stop: --signal -s
+      rm: --link -l
+      rmi: --no-prune
+      start: --attach -a --checkpoint --checkpoint-dir --detach-keys --interactive -i
+      swarm ca: --ca-cert --ca-key --external-ca
+      system df: --format
+      volume create: --availability --group --limit-bytes --required-bytes --scope --secret
+      volume create: --sharing --topology-preferred --topology-required --type
+      volume ls: --cluster
+      """;
 
   private UnsimulatedFlags() {}
 
   /** Returns whether the flag exists in docker but is not simulated. */
   static boolean has(String command, String flag) {
-    return FLAGS.getOrDefault(command, new TreeSet<>()).contains(flag);
-  }
-
-  private static void put(String command, List<String> flags) {
-    FLAGS.computeIfAbsent(command, _ -> new TreeSet<>()).addAll(flags);
+    return NameTable.get(FLAGS, command.substring("docker ".length())).contains(flag);
   }
 }

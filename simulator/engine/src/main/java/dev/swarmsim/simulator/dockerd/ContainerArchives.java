@@ -80,7 +80,7 @@ public final class ContainerArchives {
         FileTrees.moved(content.files(container), FileTrees.resolve("/", path), "/" + stat.name());
     files.forEach((name, text) -> {
       if (FileContent.isOmitted(text)) {
-        throw new EngineException(501, Phrase.FILE_OMITTED.with(name.substring(1)));
+        throw EngineException.notSimulated(501, Phrase.FILE_OMITTED.with(name.substring(1)));
       }
     });
     if (stat.isDirectory()) {

@@ -141,13 +141,14 @@ public final class ContainerErrors {
 
   /** The operation is not simulated for task containers, because the agent would undo it. */
   public static EngineException belongsToTask(Container container, String what) {
-    return new EngineException(
+    return EngineException.notSimulated(
         CONFLICT, Phrase.CONTAINER_OF_TASK.with(container.name(), container.task().getId(), what));
   }
 
   /** The operation is not simulated. */
   public static EngineException unsimulated(String what, String instead) {
-    return new EngineException(NOT_IMPLEMENTED, "swarmsim cannot %s: %s".formatted(what, instead));
+    return EngineException.notSimulated(
+        NOT_IMPLEMENTED, "swarmsim cannot %s: %s".formatted(what, instead));
   }
 
   /** There is no such volume. */
@@ -209,6 +210,6 @@ public final class ContainerErrors {
 
   /** A client asks for BuildKit. */
   public static EngineException noBuildKit() {
-    return new EngineException(NOT_IMPLEMENTED, Phrase.NO_BUILDKIT.with());
+    return EngineException.notSimulated(NOT_IMPLEMENTED, Phrase.NO_BUILDKIT.with());
   }
 }

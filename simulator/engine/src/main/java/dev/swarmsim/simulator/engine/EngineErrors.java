@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.engine;
 
 import dev.swarmsim.scheduler.model.ControlError;
+import java.util.Set;
 
 /** Errors for swarm and network operations, with the exact messages of dockerd 20.10. */
 public final class EngineErrors {
@@ -39,7 +40,7 @@ public final class EngineErrors {
 
   /** A swarm operation was sent to a node outside a swarm. */
   public static EngineException notInSwarm() {
-    return new EngineException(
+    return EngineException.rejection(
         UNAVAILABLE,
         "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to"
             + " connect this node to swarm and try again.");
@@ -60,7 +61,7 @@ public final class EngineErrors {
 
   /** A manager operation was sent to a worker. */
   public static EngineException worker() {
-    return new EngineException(
+    return EngineException.rejection(
         UNAVAILABLE,
         "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster"
             + " state. Please run this command on a manager node or promote the current node to a"
@@ -69,7 +70,7 @@ public final class EngineErrors {
 
   /** The manager is not a Raft member yet. */
   public static EngineException managerBeingPrepared() {
-    return new EngineException(
+    return EngineException.rejection(
         UNAVAILABLE,
         "This node is not a swarm manager. Manager is being prepared or has trouble connecting to"
             + " the cluster.");
@@ -351,7 +352,7 @@ public final class EngineErrors {
 
   /** There is no such container here. */
   public static EngineException noSuchContainer(String container) {
-    return new EngineException(NOT_FOUND, "No such container: " + container);
+    return EngineException.noSuchContainer(container);
   }
 
   /** The container to kill is not running. */
@@ -363,9 +364,16 @@ public final class EngineErrors {
 
   /** Converts a control error to gRPC's message and the matching HTTP status. */
   public static EngineException control(ControlError error) {
-    return new EngineException(
-        status(error.getCode()),
-        "rpc error: code = " + words(error.getCode()) + " desc = " + error.getMessage());
+    int status = status(error.getCode());
+    String text = "rpc error: code = " + words(error.getCode()) + " desc = " + error.getMessage();
+    if (error.getMessage().startsWith("swarmsim simulates at most")) {
+      // Like gRPC's, the error has only a code and a text.
+      return EngineException.notSimulated(status, text);
+    }
+    return status == BAD_REQUEST
+            || Set.of(NO_LEADER, "update out of sequence").contains(error.getMessage())
+        ? EngineException.rejection(status, text)
+        : new EngineException(status, text);
   }
 
   private static int status(ControlError.Code code) {

@@ -186,13 +186,13 @@ class EtcdMembersTest {
       delimiter = '|',
       textBlock =
           """
-          etcdctl put a b                        | unknown command "put a" for "etcdctl"; swarmsim simulates member list
-          etcdctl member lsit                    | did you mean "member list"?
+          etcdctl put a b                        | swarmsim does not simulate etcdctl put
+          etcdctl member lsit                    | did you mean etcdctl member list?
           etcdctl member list --learner          | unknown flag: --learner
           etcdctl member add x --peer-url a      | did you mean --peer-urls?
           etcdctl snapshot save --endpoints      | flag needs an argument: --endpoints
           etcd --force-new-cluster=maybe         | use true or false
-          kubeadm init                           | unknown command "init" for "kubeadm"
+          kubeadm init                           | swarmsim does not simulate kubeadm init
           """)
   void wrongLineIsRejectedBeforeTheRun(String line, String error) {
     String[] words = line.split(" ", 2);
@@ -216,7 +216,7 @@ class EtcdMembersTest {
           - {at: 5s, on: cp1, etcdctl: member remove xyz, exit: 128, shows: expecting ID in Hex}
           - {at: 5s, on: cp1, etcdctl: member remove cp1, refused: not enough started members}
           - {at: 5s, on: cp1, etcdctl: "member add n1 --peer-urls n1:2380", refused: URL scheme must be}
-          - {at: 5s, on: cp1, etcdctl: member list -w yaml, refused: unsupported output format}
+          - {at: 5s, on: cp1, etcdctl: member list -w yaml, exit: 4, shows: unsupported output format}
           - {at: 5s, on: w1, etcdctl: member list, refused: context deadline exceeded}
           - {at: 5s, on: w1, etcdctl: "member list --endpoints https://cp1:2379", shows: cp1}
         expect:

@@ -197,14 +197,14 @@ class KubeTerminalTest {
   @Test
   void etcdctlTakesAnEndpointWithoutHostAndNamesAMissingCommandBeforeItsFlag() {
     assertTrue(out("etcdctl --endpoints=:2379 member list").contains("cp2"));
-    assertTrue(run("etcdctl del / --prefix").stderr().contains("unknown command \"del /\""));
+    assertTrue(run("etcdctl del / --prefix").stderr().contains("does not simulate etcdctl del"));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "kubectl top pods",
-        "etcdctl member lsit",
+        "etcdctl lease list",
         "kubectl run t --rm -i --restart=Never --image busybox -- sh -c 'test -z \"$(ps)\"'",
         "kubectl apply -f https://example.com/a.yaml",
         "kubectl exec deploy/web -- nginx -t",

@@ -50,6 +50,10 @@ final class ApiConnection {
   private final Optional<ServerChoice> choice;
   private final Set<Runnable> cancellations = new LinkedHashSet<>();
   private boolean closed;
+
+  /** The writes and commands that have reached a server, without those that it has rejected. */
+  private int possibleEffects;
+
   private ApiUser identity = ApiUser.ADMIN;
 
   /** Creates a connection whose requests have a timeout, or none for 0. */
@@ -158,8 +162,21 @@ final class ApiConnection {
         watch);
   }
 
+  /** Records that a server has received something that may have an effect. */
+  void countEffect() {
+    possibleEffects++;
+  }
+
+  boolean mayHaveHadEffect() {
+    return possibleEffects > 0;
+  }
+
   CompletableFuture<ApiResult> send(ApiRequest request) {
     return call((process, server, response) -> {
+      if (!request.isRead()) {
+        countEffect();
+        var _ = response.thenAccept(result -> possibleEffects -= result.code() / 100 == 4 ? 1 : 0);
+      }
       if (lacksRoles()) {
         response.complete(
             Authorizer.withoutRoles(ApiUser.ADMIN.user(), access(server, request, false)).result());

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kubectl;
 import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -19,6 +20,9 @@ public interface ApiEndpoint {
   interface StreamReader {
     /** Receives text for channel 1 or 2. The first call says that the stream is open. */
     void output(int channel, String text);
+
+    /** Called before the end if the command has needed something that is not simulated. */
+    default void lacked(Gap gap) {}
 
     /** Called at the end; the error is empty unless the stream failed. */
     void ended(int exitCode, String error);

@@ -110,7 +110,8 @@ final class KubectlAttach {
       var _ = attach(run, pod, pod.name(), (channel, text) -> {});
     }
     CompletableFuture<Void> printed =
-        KubectlStreams.stream(run, pod, pod.name(), "log", Tree.of("follow", true), "", run::write);
+        KubectlStreams.stream(
+            run, pod, pod.name(), "log", Tree.of("follow", true, "attached", true), "", run::write);
     if (!pod.text("spec.restartPolicy").equals("Never")) {
       return printed;
     }

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -69,7 +70,11 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
       KubectlLine.parse(DockerCommandLine.parse(line));
       return Optional.empty();
     } catch (KubectlException | IllegalArgumentException rejected) {
-      return rejected.getMessage().lines().findFirst();
+      List<String> lines = rejected.getMessage().lines().toList();
+      return lines.stream()
+          .findFirst()
+          .map(first ->
+              lines.size() > 2 ? first + "; " + lines.getLast().replace("swarmsim: ", "") : first);
     }
   }
 
@@ -101,12 +106,24 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
    *     standard input
    */
   public Running start(String machine, List<String> args) {
+    return start(machine, args, () -> {});
+  }
+
+  @Override
+  public CompletableFuture<Result> runJudging(
+      String machine, String line, Consumer<Result> clients, Runnable rejected) {
+    return start(machine, DockerCommandLine.parse(line), rejected).result();
+  }
+
+  private Running start(String machine, List<String> args, Runnable onRejected) {
     try {
       return start(
           KubectlLine.parse(args),
           new UserConfig(controlPlanes.get(), machine, new TreeMap<>()),
-          Optional.empty());
+          Optional.empty(),
+          onRejected);
     } catch (KubectlException rejected) {
+      onRejected.run();
       return ended(rejected.exitCode(), rejected.alone());
     }
   }
@@ -123,14 +140,19 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
         console.usesShell();
       }
       return start(
-          line, new UserConfig(controlPlanes.get(), machine, configs), Optional.of(console));
+          line,
+          new UserConfig(controlPlanes.get(), machine, configs),
+          Optional.of(console),
+          () -> {});
     } catch (KubectlException rejected) {
+      rejected.gap().ifPresent(console::lacks);
       console.printError(MissingCommands.withAdvice(rejected));
       return ended(rejected.exitCode(), "");
     }
   }
 
-  private Running start(KubectlLine line, UserConfig config, Optional<CommandConsole> console) {
+  private Running start(
+      KubectlLine line, UserConfig config, Optional<CommandConsole> console, Runnable onRejected) {
     // These commands also work on a machine that has no context.
     boolean local = line.command().name().matches("config.*|version");
     Optional<ServerChoice> choice =
@@ -163,7 +185,15 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
                 choice),
             config,
             console);
-    return new Running(run.start(), () -> run.end(INTERRUPTED));
+    CompletableFuture<Result> result =
+        run.start()
+            .thenApply(end -> {
+              if (end.exitCode() != 0 && !run.connection().mayHaveHadEffect()) {
+                onRejected.run();
+              }
+              return end;
+            });
+    return new Running(result, () -> run.end(INTERRUPTED));
   }
 
   private static Running ended(int exitCode, String stderr) {

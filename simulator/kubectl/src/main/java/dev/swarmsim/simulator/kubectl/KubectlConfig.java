@@ -106,13 +106,13 @@ final class KubectlConfig {
     if (name.isEmpty()) {
       throw new KubectlException("no current context is set");
     } else if (!line.text("user", UserConfig.ADMIN).equals(UserConfig.ADMIN)) {
-      throw new KubectlException(
+      throw KubectlException.lacking(
           "swarmsim's built-in kubectl has only the user "
               + UserConfig.ADMIN
               + "; to act as another, give a command --as "
               + line.text("user"));
     } else if (line.has("cluster") && !config.clusters().contains(line.text("cluster"))) {
-      throw new KubectlException(
+      throw KubectlException.lacking(
           "swarmsim's built-in kubectl has only the clusters "
               + String.join(", ", config.clusters()));
     }

@@ -1,8 +1,11 @@
 package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.kubernetes.api.ApiResult;
+import dev.swarmsim.kubernetes.api.FieldErrors;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /** The failure of a command, or of its work on one object. */
@@ -14,26 +17,44 @@ final class KubectlException extends RuntimeException {
 
   private final boolean prefixed;
   private final int exitCode;
+  private final transient Optional<Gap> gap;
 
   /** Creates an error that is printed after {@code error: }. */
   KubectlException(String message) {
-    this(message, Tree.EMPTY, true, 1);
+    this(message, Tree.EMPTY, true, 1, Optional.empty());
   }
 
   KubectlException(ApiResult rejected) {
-    this(rejected.message(), rejected.body(), false, 1);
+    this(rejected.message(), rejected.body(), false, 1, gapOf(rejected));
   }
 
-  private KubectlException(String message, Tree status, boolean prefixed, int exitCode) {
+  private KubectlException(
+      String message, Tree status, boolean prefixed, int exitCode, Optional<Gap> gap) {
     super(message, null, false, false);
     this.status = status;
     this.prefixed = prefixed;
     this.exitCode = exitCode;
+    this.gap = gap;
+  }
+
+  private static Optional<Gap> gapOf(ApiResult rejected) {
+    if (rejected.body().text("reason").equals("NotSimulated")) {
+      return Optional.of(new Gap(rejected.message()));
+    }
+    return rejected.body().trees("details.causes").stream()
+        .filter(cause -> cause.text("reason").equals(FieldErrors.NOT_SIMULATED))
+        .findFirst()
+        .map(cause -> new Gap(cause.text("message")));
+  }
+
+  /** Returns an error whose message says what is not simulated. */
+  static KubectlException lacking(String message) {
+    return new KubectlException(message, Tree.EMPTY, true, 1, Optional.of(new Gap(message)));
   }
 
   /** Returns an error that is printed as it is, and ends the command even if objects remain. */
   static KubectlException fatal(String text, int exitCode) {
-    return new KubectlException(text, Tree.EMPTY, false, exitCode);
+    return new KubectlException(text, Tree.EMPTY, false, exitCode, Optional.empty());
   }
 
   static KubectlException usage(String message, String command) {
@@ -43,10 +64,14 @@ final class KubectlException extends RuntimeException {
 
   /** Returns the error for something that only the real kubectl has. */
   static KubectlException needsServe(String what) {
+    String missing = "swarmsim's built-in kubectl does not have " + what;
+    // The gap has no remedy, because a shell replaces it for some commands.
     return new KubectlException(
-        "swarmsim's built-in kubectl does not have "
-            + what
-            + "; use the real kubectl with `swarmsim serve --orchestrator kubernetes`");
+        missing + "; use the real kubectl with `swarmsim serve --orchestrator kubernetes`",
+        Tree.EMPTY,
+        true,
+        1,
+        Optional.of(new Gap(missing)));
   }
 
   /** Returns the error with which a future failed. Any other failure is a bug, and is thrown. */
@@ -65,7 +90,11 @@ final class KubectlException extends RuntimeException {
 
   /** Puts a text before the message. */
   KubectlException after(String text) {
-    return new KubectlException(text + getMessage(), status, prefixed, exitCode);
+    return new KubectlException(text + getMessage(), status, prefixed, exitCode, gap);
+  }
+
+  Optional<Gap> gap() {
+    return gap;
   }
 
   boolean isFatal() {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A command line, split into its command, flags, arguments and standard input. */
@@ -77,7 +76,7 @@ final class KubectlLine {
         declared()
             .filter(one -> names(one).indexOf(name) == (isLong ? 0 : 1))
             .findFirst()
-            .orElseThrow(() -> unknown(written));
+            .orElseThrow(() -> isReal(written) ? unknown(written) : invented(written, word));
     String value;
     if (tail.startsWith("=")) {
       value = tail.substring(1);
@@ -95,24 +94,39 @@ final class KubectlLine {
     flags.computeIfAbsent(names(flag).getFirst(), _ -> new ArrayList<>()).add(value);
   }
 
+  /** Before the name of a command is complete, the real kubectl takes the flags of any. */
+  private boolean isReal(String flag) {
+    if (!KubectlTable.takesSubcommand(command)) {
+      return RealKubectl.hasFlag(command.name(), flag);
+    }
+    return RealKubectl.hasFlag("*", flag)
+        || KubectlTable.allFlags()
+            .anyMatch(one -> names(one).contains(flag.replaceFirst("^--?", "")));
+  }
+
+  /** Returns the error for a flag that only the real kubectl has. */
   KubectlException unknown(String flag) {
     return KubectlException.needsServe(
-        "the flag %s for `%s`%s"
-            .formatted(
-                flag,
-                ("kubectl " + command.name()).strip(),
-                Suggestions.nearest(
-                        flag, declared().map(one -> "--" + names(one).getFirst()).toList())
-                    .filter(near ->
-                        flag.matches("--.{4,}")
-                            && !near.matches("--replayed|" + Pattern.quote(flag)))
-                    .map(near -> " (did you mean " + near + "?)")
-                    .orElse("")));
+        "the flag %s for `%s`".formatted(flag, ("kubectl " + command.name()).strip()));
+  }
+
+  /** Returns the real kubectl's error for a flag that it does not have either. */
+  private KubectlException invented(String flag, String word) {
+    if (!flag.startsWith("--")) {
+      return misused("unknown shorthand flag: '%s' in %s".formatted(flag.substring(1), word));
+    }
+    return new KubectlException(
+        misused("unknown flag: " + flag).getMessage()
+            + Suggestions.nearest(
+                    flag, declared().map(one -> "--" + names(one).getFirst()).toList())
+                .filter(near -> flag.matches("--.{4,}") && !near.equals("--replayed"))
+                .map(near -> "\nswarmsim: did you mean " + near + "?")
+                .orElse(""));
   }
 
   private KubectlException misused(String message) {
     return new KubectlException(
-        "%s\nSee 'kubectl %s --help' for usage.".formatted(message, command.name()));
+        "%s\nSee '%s --help' for usage.".formatted(message, ("kubectl " + command.name()).strip()));
   }
 
   KubectlTable.Entry command() {

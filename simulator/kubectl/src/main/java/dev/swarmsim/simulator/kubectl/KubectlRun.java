@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandConsole;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -33,6 +34,10 @@ final class KubectlRun {
   private final StringBuilder stderr = new StringBuilder();
   private final List<KubectlException> errors = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+
+  /** The names of the system's objects that requests have not found. */
+  private final List<String> missed = new ArrayList<>();
+
   private final List<Tree> printed = new ArrayList<>();
   private final CompletableFuture<CommandClient.Result> result = new CompletableFuture<>();
 
@@ -73,6 +78,10 @@ final class KubectlRun {
               return null;
             })
             .thenRun(() -> {
+              errors.forEach(error -> error.gap().ifPresent(this::lacks));
+              if (hasFailed()) {
+                missed.forEach(name -> console.ifPresent(own -> own.missed(name)));
+              }
               errors.forEach(
                   error -> write(2, errors.size() == 1 ? error.alone() : error.amongOthers()));
               end(errors.isEmpty() ? 0 : errors.getLast().exitCode());
@@ -125,11 +134,26 @@ final class KubectlRun {
   CommandConsole requireConsole(String what, String remedy) {
     console.ifPresent(CommandConsole::usesShell);
     return console.orElseThrow(() ->
-        new KubectlException(
+        KubectlException.lacking(
             "swarmsim's built-in kubectl has "
                 + what
                 + " only in the shell of a machine; "
                 + remedy));
+  }
+
+  void lacks(Gap gap) {
+    console.ifPresent(own -> own.lacks(gap));
+  }
+
+  /** Reports a selector that has matched nothing, if it looks for objects of the system. */
+  void matchedNothing(String namespace) {
+    if (isOfSystem(namespace)) {
+      console.ifPresent(own -> line.items("selector").forEach(own::missed));
+    }
+  }
+
+  private static boolean isOfSystem(String namespace) {
+    return namespace.matches("|kube-system|kube-public");
   }
 
   String namespace() {
@@ -254,8 +278,14 @@ final class KubectlRun {
             warn("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice");
           }
           response.warnings().forEach(this::warn);
+          if (response.code() == 404 && isOfSystem(request.namespace())) {
+            missed.add(request.name());
+          }
           if (!response.succeeded()) {
-            throw new KubectlException(response);
+            var error = new KubectlException(response);
+            // Some commands replace the error with one in their own words.
+            error.gap().ifPresent(this::lacks);
+            throw error;
           }
           return response.body();
         });

@@ -9,6 +9,7 @@ import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -125,7 +126,7 @@ final class KubectlStreams {
   /** Rejects a command that would read from the terminal. An empty one is the image's own. */
   static void rejectInteractive(KubectlRun run, List<String> command) {
     if (run.line().flag("stdin") && run.readsTerminal() && InteractiveCommands.includes(command)) {
-      throw new KubectlException(
+      throw KubectlException.lacking(
           "swarmsim's built-in kubectl has no interactive terminal in a container; run one command"
               + " with `kubectl exec POD -- COMMAND`, or, if it has a shell, pipe the input into"
               + " `kubectl "
@@ -269,6 +270,9 @@ final class KubectlStreams {
                       kind,
                       pod.namespace(),
                       pod.name()));
+          if (!log) {
+            run.connection().countEffect();
+          }
           ApiEndpoint.OpenStream stream =
               process.openStream(
                   Pods.node(pod),
@@ -279,6 +283,11 @@ final class KubectlStreams {
                     @Override
                     public void output(int channel, String text) {
                       output.accept(channel, text);
+                    }
+
+                    @Override
+                    public void lacked(Gap gap) {
+                      run.lacks(gap);
                     }
 
                     @Override

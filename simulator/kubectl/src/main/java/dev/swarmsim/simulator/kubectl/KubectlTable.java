@@ -203,16 +203,31 @@ final class KubectlTable {
         : ENTRIES.stream()
             .filter(entry -> entry.name().equals(name))
             .findFirst()
-            .orElseThrow(() ->
-                KubectlException.needsServe(
-                    "the command `%s`%s"
-                        .formatted(
-                            name,
-                            Suggestions.nearest(name, ENTRIES.stream().map(Entry::name).toList())
-                                .filter(near ->
-                                    !MissingCommands.includes(name) && !near.equals(command.name()))
-                                .map(near -> " (did you mean `" + near + "`?)")
-                                .orElse(""))));
+            .orElseThrow(() -> unknown(command, word, name));
+  }
+
+  private static KubectlException unknown(Entry group, String word, String name) {
+    if (RealKubectl.hasCommand(group.name(), word)) {
+      return KubectlException.needsServe("the command `" + name + "`");
+    }
+    String error =
+        switch (group.name()) {
+          case "" -> "unknown command \"%s\" for \"kubectl\"\n".formatted(word);
+          case "create" ->
+              KubectlException.usage("Unexpected args: [" + word + "]", "create").getMessage();
+          default ->
+              KubectlException.usage("unknown command \"" + word + "\"", group.name()).getMessage();
+        };
+    return new KubectlException(
+        Suggestions.nearest(name, ENTRIES.stream().map(Entry::name).toList())
+            .filter(near -> !near.equals(group.name()))
+            .map(near -> error + "\nswarmsim: did you mean `" + near + "`?")
+            .orElse(error.strip()));
+  }
+
+  /** Returns the flags of all commands, in the form of {@link Entry#flags}. */
+  static Stream<String> allFlags() {
+    return ENTRIES.stream().flatMap(entry -> Stream.of(entry.flags().strip().split(" +", -1)));
   }
 
   /** Prints the flags of a command and the commands below it. */

@@ -122,7 +122,7 @@ final class ManifestFiles {
       KubectlLine line, BiConsumer<String, Object> action, Consumer<KubectlException> failed) {
     for (String path : line.items("filename")) {
       if (path.matches("https?://.*")) {
-        throw new KubectlException(
+        throw KubectlException.lacking(
             "the simulation has no internet; "
                 + (console.isPresent()
                     ? "paste the content of "

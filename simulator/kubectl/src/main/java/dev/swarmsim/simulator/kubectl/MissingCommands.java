@@ -27,11 +27,6 @@ final class MissingCommands {
 
   private MissingCommands() {}
 
-  /** Returns whether the real kubectl has a command, so that its name is no typo. */
-  static boolean includes(String name) {
-    return ADVICE.keys().stream().anyMatch(name::matches);
-  }
-
   /** Returns the text of an error, with a line of advice if it rejects such a command. */
   static String withAdvice(KubectlException error) {
     for (String names : ADVICE.keys()) {

@@ -207,6 +207,7 @@ final class ObjectSelection {
   /** Prints that nothing was found, unless an error says why. */
   void reportNone() {
     if (!run.hasFailed() && !run.line().flag("ignore-not-found")) {
+      parts.forEach(part -> run.matchedNothing(part.namespace()));
       run.printError(
           parts.stream().allMatch(part -> part.namespace().isEmpty())
               ? "No resources found"

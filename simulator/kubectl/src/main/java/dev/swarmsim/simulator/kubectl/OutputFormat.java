@@ -57,6 +57,10 @@ final class OutputFormat {
         };
     if (format.matches("(go-template|jsonpath)(-file)?=?")) {
       throw new KubectlException("template format specified but no template given");
+    } else if (!format.matches("(?s)" + known) && !format.matches(RealKubectl.FORMATS)) {
+      throw new KubectlException(
+          "unable to match a printer suitable for the output format \"%s\", allowed formats are: %s"
+              .formatted(format, RealKubectl.formatsOf(line.command().name())));
     } else if (!format.matches("(?s)" + known)) {
       throw KubectlException.needsServe("the output format \"" + format + "\"");
     } else if (format.startsWith("go-template=")) {

@@ -21,7 +21,7 @@ record ServerChoice(String address, boolean isSuperAdmin, String namespace) {
   /** Returns the choice of a line; empty if the {@link UserConfig} decides. */
   static Optional<ServerChoice> of(KubectlLine line, Optional<CommandConsole> console) {
     if (line.has("kubeconfig") && console.isEmpty()) {
-      throw new KubectlException(
+      throw KubectlException.lacking(
           "swarmsim's built-in kubectl has --kubeconfig only in the shell of a machine; use a step"
               + " \"shell\"");
     }
@@ -42,7 +42,7 @@ record ServerChoice(String address, boolean isSuperAdmin, String namespace) {
             ? console.variables().getOrDefault("HOME", "/root") + "/.kube/config"
             : named;
     if (path.contains(":")) {
-      throw new KubectlException(
+      throw KubectlException.lacking(
           "swarmsim's built-in kubectl cannot merge the files of KUBECONFIG="
               + path
               + "; name one");
@@ -57,7 +57,7 @@ record ServerChoice(String address, boolean isSuperAdmin, String namespace) {
       if (named.isEmpty() || path.equals(ADMIN_FILE)) {
         return Optional.empty();
       }
-      throw new KubectlException(
+      throw KubectlException.lacking(
           "swarmsim's built-in kubectl cannot read "
               + path
               + "; run `unset KUBECONFIG`, and use `kubectl config`");
@@ -91,7 +91,7 @@ record ServerChoice(String address, boolean isSuperAdmin, String namespace) {
       throw new KubectlException(unusable.getMessage());
     }
     if (!file.user().matches(ADMIN + "|" + SUPER_ADMIN + "|" + UserConfig.ADMIN)) {
-      throw new KubectlException(
+      throw KubectlException.lacking(
           "swarmsim's built-in kubectl cannot be the user \"%s\" of %s; use admin.conf, with --as for another user"
               .formatted(file.user(), path));
     }

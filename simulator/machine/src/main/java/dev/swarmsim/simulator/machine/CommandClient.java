@@ -34,6 +34,17 @@ public interface CommandClient {
   }
 
   /**
+   * Like {@link #runWatching}. Internal: not a supported API.
+   *
+   * @param rejected called before the result if no request that has failed can have had an effect.
+   *     By default that is unknown
+   */
+  default CompletableFuture<Result> runJudging(
+      String machine, String line, Consumer<Result> clients, Runnable rejected) {
+    return runWatching(machine, line, clients);
+  }
+
+  /**
    * A started command.
    *
    * @param interrupt sends Ctrl-C

@@ -59,6 +59,9 @@ public interface CommandConsole {
   /** Reports that the command needs something that is not simulated, which ends the whole line. */
   default void lacks(Gap gap) {}
 
+  /** Reports the name of a container or system object that the command has failed to find. */
+  default void missed(String name) {}
+
   /** Records that the command would not do the same in a step of its client, without a shell. */
   default void usesShell() {}
 

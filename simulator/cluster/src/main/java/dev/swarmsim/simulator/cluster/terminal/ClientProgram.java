@@ -5,10 +5,12 @@ import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.shell.FileAccessException;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
+import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandConsole;
 import dev.swarmsim.simulator.machine.ConsoleClient;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.wording.Gap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -46,6 +48,7 @@ final class ClientProgram implements CommandConsole {
   private final StringBuilder stdout = new StringBuilder();
   private final StringBuilder stderr = new StringBuilder();
   private Optional<String> input = Optional.empty();
+  private Optional<Gap> gap = Optional.empty();
 
   private ClientProgram(ProgramCall call) {
     this.call = call;
@@ -83,20 +86,14 @@ final class ClientProgram implements CommandConsole {
 
   /** Ends the line if the client lacks something, as the shell does for its own programs. */
   private CompletableFuture<Integer> end(CommandClient.Result result) {
-    Optional<String> lacking =
-        ClientLimits.reachedBy(call.name(), call.arguments(), result, machine.system().isPresent())
-            .or(() ->
-                machine
-                    .system()
-                    .flatMap(own -> own.missedBy(call.name(), call.arguments(), result.stderr())));
-    if (lacking.isEmpty()) {
+    if (gap.isEmpty() || result.exitCode() == ShellLine.INTERRUPTED) {
       return CompletableFuture.completedFuture(result.exitCode());
     }
+    String lacking = gap.get().sentence();
     boolean isShown =
-        machine.line().output().stream().anyMatch(part -> part.text().contains(lacking.get()));
+        machine.line().output().stream().anyMatch(part -> part.text().contains(lacking));
     return call.endLine(
-        "the line ends, because it needs what is not simulated"
-            + (isShown ? "" : ": " + lacking.get()));
+        "the line ends, because it needs what is not simulated" + (isShown ? "" : ": " + lacking));
   }
 
   private CompletableFuture<CommandClient.Result> attempt(String line, int retries) {
@@ -119,6 +116,7 @@ final class ClientProgram implements CommandConsole {
           }
           stdout.setLength(0);
           stderr.setLength(0);
+          gap = Optional.empty();
           return call.sleep(RETRY_NANOS).thenCompose(due -> attempt(line, retries - 1));
         });
   }
@@ -163,7 +161,7 @@ final class ClientProgram implements CommandConsole {
 
   @Override
   public Optional<String> read(String path) {
-    Optional<String> own = withFiles(() -> call.files().text(path));
+    Optional<String> own = needFiles(() -> call.files().text(path));
     own.ifPresent(text -> machine.line().read(path, text));
     return own.or(() -> besideScenario(path).flatMap(machine.terminal().besideScenario()::content));
   }
@@ -182,7 +180,7 @@ final class ClientProgram implements CommandConsole {
   public List<String> list(String directory) {
     String prefix = UnixPaths.asDirectory(call.files().resolve(directory));
     List<String> own =
-        withFiles(() -> call.files().snapshot(directory)).keySet().stream()
+        needFiles(() -> call.files().snapshot(directory)).keySet().stream()
             .filter(path -> path.startsWith(prefix) && !path.endsWith("/"))
             .map(path -> path.substring(prefix.length()))
             .toList();
@@ -202,7 +200,7 @@ final class ClientProgram implements CommandConsole {
   @Override
   public void write(String path, String content) {
     machine.line().usedShell();
-    withFiles(() -> {
+    needFiles(() -> {
       call.files().write(FileChange.Kind.WRITE, path, content);
       return path;
     });
@@ -214,6 +212,16 @@ final class ClientProgram implements CommandConsole {
   }
 
   @Override
+  public void lacks(Gap found) {
+    gap = gap.or(() -> Optional.of(found));
+  }
+
+  @Override
+  public void missed(String name) {
+    machine.system().flatMap(own -> own.absent(call.name(), name)).ifPresent(this::lacks);
+  }
+
+  @Override
   public void usesShell() {
     machine.line().usedShell();
   }
@@ -221,6 +229,18 @@ final class ClientProgram implements CommandConsole {
   @Override
   public void reserve(String path, String why) {
     machine.files().keepElsewhere(call.files().resolve(path), why);
+  }
+
+  /** Like {@link #withFiles}, and reports a path that is not simulated as a gap. */
+  private <T> T needFiles(Supplier<T> access) {
+    return withFiles(() -> {
+      try {
+        return access.get();
+      } catch (IllegalArgumentException unsimulated) {
+        lacks(new Gap(unsimulated.getMessage()));
+        throw unsimulated;
+      }
+    });
   }
 
   /** Turns the errors of the shell's files into those that a client expects. */

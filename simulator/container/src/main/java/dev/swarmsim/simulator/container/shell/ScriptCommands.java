@@ -16,39 +16,11 @@ public final class ScriptCommands {
     return parts(script).flatMap(ScriptCommands::words);
   }
 
-  /** Like {@link #of}, and also the commands in each {@code $(…)} of words and assignments. */
-  public static Stream<List<String>> withSubstitutions(Script script) {
-    Stream<Script> inner =
-        parts(script).flatMap(ScriptCommands::expanded).flatMap(ScriptCommands::scripts);
-    return Stream.concat(of(script), inner.flatMap(ScriptCommands::withSubstitutions));
-  }
-
   private static Stream<List<String>> words(ShellCommand command) {
     if (command instanceof ShellCommand.Simple simple && !simple.words().isEmpty()) {
       return Stream.of(simple.words().stream().map(ScriptCommands::text).toList());
     }
     return command instanceof ShellCommand.Background ? Stream.of(List.of("&")) : Stream.empty();
-  }
-
-  private static Stream<Word> expanded(ShellCommand command) {
-    if (command instanceof ShellCommand.Simple simple) {
-      return Stream.concat(
-          simple.assignments().stream().map(ShellCommand.Assignment::value),
-          simple.words().stream());
-    }
-    return command instanceof ShellCommand.Each each ? each.words().stream() : Stream.empty();
-  }
-
-  private static Stream<Script> scripts(Word word) {
-    return word.parts().stream()
-        .flatMap(part ->
-            switch (part) {
-              case Word.Literal literal -> Stream.empty();
-              case Word.Substitution substitution -> Stream.of(substitution.script());
-              case Word.Calculation calculation -> scripts(calculation.text());
-              case Word.Variable variable ->
-                  variable.operands().stream().flatMap(ScriptCommands::scripts);
-            });
   }
 
   /** Returns the simple commands, background jobs and {@code for} loops of a script. */

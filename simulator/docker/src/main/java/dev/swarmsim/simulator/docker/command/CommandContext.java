@@ -71,7 +71,8 @@ public final class CommandContext {
   /** Returns the answer to a question, which must come from standard input. */
   public String answer() {
     if (streams.readsTerminal()) {
-      throw DockerException.refusal(
+      throw DockerException.lacking(
+          1,
           "\n"
               + "swarmsim: a command cannot read from the terminal; give it the answer through a"
               + " pipe, as in: echo ANSWER | docker ...");
@@ -82,7 +83,8 @@ public final class CommandContext {
   /** Rejects a command for a container that would wait for input from the terminal. */
   public void rejectInteractive(List<String> command) {
     if (streams.readsTerminal() && InteractiveCommands.includes(command)) {
-      throw DockerException.refusal(
+      throw DockerException.lacking(
+          1,
           "swarmsim: the terminal cannot type into a container; give it a command, as in: sh -c 'ls"
               + " /'");
     }

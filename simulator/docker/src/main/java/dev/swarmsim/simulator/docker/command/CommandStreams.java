@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker.command;
 
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.Optional;
 
 /** The standard streams of a command. */
@@ -21,6 +22,12 @@ public interface CommandStreams {
   default boolean forwardsCtrlC() {
     return false;
   }
+
+  /** Reports that the command needs something that is not simulated. */
+  default void lacks(Gap gap) {}
+
+  /** Reports that the command fails because no container has a name or id. */
+  default void missed(String reference) {}
 
   void write(String text, boolean error);
 }

@@ -23,6 +23,7 @@ public final class Futures {
   public static <T> CompletableFuture<Void> forEach(
       List<T> items, Function<T, CompletableFuture<Void>> action) {
     List<String> refusals = new ArrayList<>();
+    List<Throwable> failures = new ArrayList<>();
     CompletableFuture<Void> chain = done();
     for (T item : items) {
       chain =
@@ -30,12 +31,13 @@ public final class Futures {
               start(action, item)
                   .exceptionally(failure -> {
                     refusals.add(refusal(failure));
+                    failures.add(failure);
                     return null;
                   }));
     }
     return chain.thenAccept(_ -> {
       if (!refusals.isEmpty()) {
-        throw DockerException.refusal(String.join("\n", refusals));
+        throw DockerException.refusal(String.join("\n", refusals)).because(failures);
       }
     });
   }

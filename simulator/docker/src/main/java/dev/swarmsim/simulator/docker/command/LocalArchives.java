@@ -24,7 +24,7 @@ public final class LocalArchives {
       tree.put(FileTrees.resolve("/", name), content);
       length += content.length();
       if (length > ArchiveBudget.FILES.totalBytes()) {
-        throw DockerException.refusal(Phrase.DIRECTORY_TOO_LARGE.with(directory));
+        throw DockerException.lacking(1, Phrase.DIRECTORY_TOO_LARGE.with(directory));
       }
     }
     return tree;
@@ -46,7 +46,7 @@ public final class LocalArchives {
       CommandContext context, String path, ArchiveBudget budget) {
     String archive = input(context, path);
     if (FileContent.isOmitted(archive)) {
-      throw DockerException.refusal(Phrase.ARCHIVE_TOO_LARGE.with(path));
+      throw DockerException.lacking(1, Phrase.ARCHIVE_TOO_LARGE.with(path));
     }
     return Tar.read(archive, budget);
   }

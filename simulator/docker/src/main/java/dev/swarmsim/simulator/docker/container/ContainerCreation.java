@@ -74,7 +74,9 @@ final class ContainerCreation {
     boolean missing =
         text.contains("executable file not found") || text.contains("no such file or directory");
     boolean denied = text.contains("permission denied") || text.contains("is a directory");
-    return error(missing ? 127 : denied ? 126 : CREATE_FAILED, text);
+    DockerException error = error(missing ? 127 : denied ? 126 : CREATE_FAILED, text);
+    // The container may have been created, so only a gap is passed on.
+    return error.because(List.of(error, failure));
   }
 
   private static DockerException error(int exitCode, String text) {

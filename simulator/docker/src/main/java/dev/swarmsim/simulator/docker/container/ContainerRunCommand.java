@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.Typing;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,6 +60,20 @@ final class ContainerRunCommand extends Subcommand {
             failure -> CompletableFuture.failedFuture(ContainerCreation.runError(failure)));
   }
 
+  /** Passes on only a gap. The output comes from the log, and the exit code from the Engine. */
+  private record GapReader(CommandContext context) implements ExecReader {
+    @Override
+    public void printed(String text, boolean error) {}
+
+    @Override
+    public void lacked(Gap gap) {
+      context.streams().lacks(gap);
+    }
+
+    @Override
+    public void ended(int exitCode) {}
+  }
+
   private static CompletableFuture<Void> watched(CommandContext context, String id, boolean reads) {
     var options = new LogOptions();
     var end =
@@ -76,7 +91,10 @@ final class ContainerRunCommand extends Subcommand {
                 context.engine().lifecycle().end(id, EngineContainers.Until.REMOVED),
                 (code, gone) -> code)
             : end;
-    Typing typing = context.engine().lifecycle().attach(id, ExecReader.DISCARD);
+    // A reader costs events, and only a shell can use a gap.
+    ExecReader reader =
+        context.streams().forwardsCtrlC() ? new GapReader(context) : ExecReader.DISCARD;
+    Typing typing = context.engine().lifecycle().attach(id, reader);
     if (reads) {
       typing.type(context.stdin().orElse(""));
       typing.end();

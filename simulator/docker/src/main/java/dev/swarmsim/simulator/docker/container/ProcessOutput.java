@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.docker.container;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.concurrent.CompletableFuture;
 
 /** Prints the output of a process in a container, and ends with its exit code. */
@@ -26,6 +27,11 @@ final class ProcessOutput implements ExecReader {
     } else {
       context.printText(text);
     }
+  }
+
+  @Override
+  public void lacked(Gap gap) {
+    context.streams().lacks(gap);
   }
 
   @Override

@@ -43,6 +43,7 @@ final class RmCommand extends Subcommand {
               && Futures.cause(failure) instanceof EngineException error
               && error.status() == NOT_FOUND) {
             context.printError(Futures.refusal(failure));
+            context.streams().missed(reference);
             return Futures.done();
           }
           return CompletableFuture.failedFuture(failure);

@@ -34,11 +34,13 @@ final class LoginCommand extends Subcommand {
   public CompletableFuture<Void> run(CommandContext context) {
     String secret = fromInput ? context.stdin().orElse("").replaceFirst("\r?\n\\z", "") : password;
     if (username.isEmpty() || secret.isEmpty()) {
-      throw DockerException.refusal(
-          context.streams().readsTerminal()
-              ? "swarmsim: a command cannot read from the terminal; use: echo PASSWORD | docker"
-                  + " login -u USER --password-stdin"
-              : "Error: Cannot perform an interactive login from a non TTY device");
+      throw context.streams().readsTerminal()
+          ? DockerException.lacking(
+              1,
+              "swarmsim: a command cannot read from the terminal; use: echo PASSWORD | docker"
+                  + " login -u USER --password-stdin")
+          : DockerException.refusal(
+              "Error: Cannot perform an interactive login from a non TTY device");
     }
     if (!fromInput) {
       context.printError(

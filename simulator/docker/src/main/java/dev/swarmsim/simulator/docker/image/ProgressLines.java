@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ImageProgress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -35,7 +36,8 @@ record ProgressLines(Consumer<String> out) implements Consumer<ImageProgress> {
         switch (Futures.cause(failure)) {
           case BuildException step ->
               new DockerException(Math.max(1, step.exitCode()), step.getMessage());
-          case EngineException error -> DockerException.refusal(error.getMessage());
+          case EngineException error ->
+              DockerException.refusal(error.getMessage()).because(List.of(error));
           case Throwable other -> other;
         });
   }

@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.model.SecretReference;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.engine.EngineException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,7 +58,7 @@ final class References {
         .filter(secret -> secret.getSpec().getAnnotations().getName().equals(requested))
         .map(Secret::getId)
         .findFirst()
-        .orElseThrow(() -> DockerException.refusal("secret not found: " + requested));
+        .orElseThrow(() -> notFound("secret not found: " + requested));
   }
 
   private static CompletableFuture<ServiceSpec> configs(CommandContext context, ServiceSpec spec) {
@@ -86,7 +87,7 @@ final class References {
         .filter(config -> config.getSpec().getAnnotations().getName().equals(requested))
         .map(Config::getId)
         .findFirst()
-        .orElseThrow(() -> DockerException.refusal("config not found: " + requested));
+        .orElseThrow(() -> notFound("config not found: " + requested));
   }
 
   /** Sorts the resolved networks by id, as docker does whenever flags set them. */
@@ -100,5 +101,9 @@ final class References {
                 .sorted(Comparator.comparing(NetworkAttachmentConfig::getTarget))
                 .toList());
     return sorted.build();
+  }
+
+  private static DockerException notFound(String message) {
+    return DockerException.refusal(message).because(List.of(new EngineException(404, message)));
   }
 }

@@ -72,7 +72,7 @@ final class ServiceScaleCommand extends Subcommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
     List<String> scaled = new ArrayList<>();
-    List<String> refusals = new ArrayList<>();
+    List<DockerException> refusals = new ArrayList<>();
     return named(targets(), Target::service, refusals, target -> scale(context, target, scaled))
         .thenCompose(_ ->
             named(
@@ -82,7 +82,9 @@ final class ServiceScaleCommand extends Subcommand {
                 service -> new Convergence(context, service, false).await()))
         .thenAccept(_ -> {
           if (!refusals.isEmpty()) {
-            throw DockerException.refusal(String.join("\n", refusals));
+            throw DockerException.refusal(
+                    String.join("\n", refusals.stream().map(Throwable::getMessage).toList()))
+                .because(refusals);
           }
         });
   }
@@ -118,7 +120,7 @@ final class ServiceScaleCommand extends Subcommand {
   private static <T> CompletableFuture<Void> named(
       List<T> items,
       Function<T, String> name,
-      List<String> refusals,
+      List<DockerException> refusals,
       Function<T, CompletableFuture<Void>> action) {
     return Futures.forEach(
         items,
@@ -126,7 +128,9 @@ final class ServiceScaleCommand extends Subcommand {
             Futures.done()
                 .thenCompose(_ -> action.apply(item))
                 .exceptionally(failure -> {
-                  refusals.add(name.apply(item) + ": " + Futures.refusal(failure));
+                  refusals.add(
+                      DockerException.refusal(name.apply(item) + ": " + Futures.refusal(failure))
+                          .because(List.of(failure)));
                   return null;
                 }));
   }

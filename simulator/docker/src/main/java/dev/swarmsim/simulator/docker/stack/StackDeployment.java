@@ -323,7 +323,8 @@ final class StackDeployment {
   private static CompletableFuture<Void> withErrorPrefix(
       String what, CompletableFuture<Void> future) {
     return future.exceptionally(failure -> {
-      throw DockerException.refusal(what + ": " + Futures.refusal(failure));
+      throw DockerException.refusal(what + ": " + Futures.refusal(failure))
+          .because(List.of(failure));
     });
   }
 

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.docker.swarm;
 
 import dev.swarmsim.scheduler.model.ClusterSpec.ExternalCa;
+import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.wording.Phrase;
 import picocli.CommandLine.ITypeConverter;
 
@@ -24,7 +25,7 @@ final class ExternalCaConverter implements ITypeConverter<ExternalCa> {
           protocol = true;
         }
         case "url" -> external.setUrl(parts[1]);
-        case "cacert" -> throw new IllegalArgumentException(Phrase.CA_CERTIFICATE.with(parts[1]));
+        case "cacert" -> throw DockerException.lacking(1, Phrase.CA_CERTIFICATE.with(parts[1]));
         default -> external.putOptions(parts[0], parts[1]);
       }
     }

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.output.InspectingCommand;
 import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.EngineErrors;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.json.ConfigJson;
 import dev.swarmsim.simulator.json.ImageJson;
@@ -63,7 +64,9 @@ final class SystemInspectCommand extends InspectingCommand {
         reference ->
             search(context, reference)
                 .thenApply(found ->
-                    found.orElseThrow(() -> DockerException.refusal(missing + reference))));
+                    found.orElseThrow(() ->
+                        DockerException.refusal(missing + reference)
+                            .because(List.of(EngineErrors.noSuchContainer(reference))))));
   }
 
   private CompletableFuture<Optional<Map<String, Object>>> search(

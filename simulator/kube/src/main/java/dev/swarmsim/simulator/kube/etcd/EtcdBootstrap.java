@@ -197,7 +197,7 @@ final class EtcdBootstrap {
   private StoreHistory history(
       String origin, Optional<StoreHistory> parent, long forkRevision, RevisionStore store) {
     if (world.all().size() >= EtcdGroups.MAX_GROUPS) {
-      throw new EtcdException(
+      throw EtcdException.lacking(
           "swarmsim simulates at most %d restored or forced clusters in one run"
               .formatted(EtcdGroups.MAX_GROUPS));
     }

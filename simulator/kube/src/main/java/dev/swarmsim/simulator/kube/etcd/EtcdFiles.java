@@ -232,7 +232,7 @@ public final class EtcdFiles implements DataDirectories {
   public void prepare(String path) {
     String root = absolute(path);
     if (at(root).isEmpty() && (text(root + LOG).isPresent() || text(root + DATABASE).isPresent())) {
-      throw new EtcdException(
+      throw EtcdException.lacking(
           "swarmsim does not simulate a data directory whose wal and snap/db are incomplete or do"
               + " not belong together; use etcdutl snapshot restore, or remove all of "
               + root

@@ -61,7 +61,7 @@ public record EtcdUrls(Infrastructure infrastructure) {
   public String canonical(String url) {
     Matcher parts = URL.matcher(url);
     if (url.contains(",")) {
-      throw new EtcdException("swarmsim simulates one peer URL for each member, not " + url);
+      throw EtcdException.lacking("swarmsim simulates one peer URL for each member, not " + url);
     } else if (!url.startsWith("http://") && !url.startsWith("https://")) {
       throw new EtcdException("URL scheme must be http, https, unix, or unixs: " + url);
     } else if (!parts.matches()) {
@@ -87,7 +87,7 @@ public record EtcdUrls(Infrastructure infrastructure) {
       if (members.containsValue(url)) {
         throw new EtcdException("initial cluster %s has duplicate url".formatted(text));
       } else if (members.put(pair[0], url) != null) {
-        throw new EtcdException(
+        throw EtcdException.lacking(
             "swarmsim simulates one peer URL for each member, and \"%s\" has two"
                 .formatted(pair[0]));
       }

@@ -81,8 +81,10 @@ public enum PlaneProgram {
     return KubeadmFiles.MANIFESTS + "/" + command + ".yaml";
   }
 
-  /** Returns the real program's flags, in the form of {@link KnownFlags}. */
-  List<String> flags() {
+  /**
+   * Returns the real program's flags, without dashes. One that takes a value ends with {@code =}.
+   */
+  public List<String> flags() {
     String all =
         switch (this) {
           case ETCD -> KnownFlags.ETCD + KnownFlags.ETCD_ALIASED + ExperimentalFlags.names();

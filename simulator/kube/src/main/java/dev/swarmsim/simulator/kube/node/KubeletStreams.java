@@ -21,6 +21,7 @@ import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
 import dev.swarmsim.simulator.local.ContainerServers;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.wording.Gap;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,6 +89,7 @@ final class KubeletStreams {
     private final List<Optional<String>> early = new ArrayList<>();
 
     private Consumer<Optional<String>> input = early::add;
+    private Optional<Gap> gap = Optional.empty();
 
     Session(String server, KubeMessage.OpenStream request) {
       this.server = server;
@@ -169,13 +171,15 @@ final class KubeletStreams {
       } else if (!container.runs()) {
         end(0, "container is in CONTAINER_EXITED state");
       } else if (request.kind().equals("attach")) {
-        end(0, "swarmsim does not attach to the control plane; use kubectl logs -f");
+        String error = "swarmsim does not attach to the control plane; use kubectl logs -f";
+        lacked(new Gap(error));
+        end(0, error);
       } else {
         printed("", false);
         var _ =
             tools
                 .orElseThrow()
-                .exec(host.name(), container, options.texts("command"))
+                .exec(host.name(), container, options.texts("command"), this::lacked)
                 .whenComplete((result, failure) -> {
                   if (failure != null) {
                     end(0, Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
@@ -276,6 +280,14 @@ final class KubeletStreams {
               .anyMatch(one -> one.id().equals(containerId) && one.state().alive())) {
         timers.after(POLL_NANOS, () -> sendLog(LogMark.after(entries), false));
       } else {
+        if (options.flag("attached")) {
+          // The log stands for an attachment, and a pod does not stop at a gap but assumes.
+          host.containers()
+              .standalone()
+              .of(containerId)
+              .flatMap(one -> one.lifecycle().assumption())
+              .ifPresent(needed -> lacked(new Gap("swarmsim cannot run " + needed)));
+        }
         ended(0);
       }
     }
@@ -295,6 +307,11 @@ final class KubeletStreams {
     }
 
     @Override
+    public void lacked(Gap gap) {
+      this.gap = Optional.of(gap);
+    }
+
+    @Override
     public void ended(int exitCode) {
       end(exitCode, "");
     }
@@ -302,7 +319,7 @@ final class KubeletStreams {
     private void end(int exitCode, String error) {
       process.run(() -> {
         if (sessions.remove(key()) != null) {
-          port.send(server, new KubeMessage.StreamEnd(request.id(), exitCode, error));
+          port.send(server, new KubeMessage.StreamEnd(request.id(), exitCode, error, gap));
         }
       });
     }

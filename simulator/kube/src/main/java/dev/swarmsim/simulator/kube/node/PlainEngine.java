@@ -106,7 +106,7 @@ public final class PlainEngine extends LocalEngine {
 
   private static <T> CompletableFuture<T> noSwarm() {
     return CompletableFuture.failedFuture(
-        new EngineException(
+        EngineException.notSimulated(
             501,
             "swarmsim does not simulate a swarm on the nodes of Kubernetes; start it without"
                 + " --orchestrator"));

@@ -6,6 +6,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneContainer;
 import dev.swarmsim.simulator.kube.kubeadm.ProgramLog;
 import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -17,9 +18,13 @@ public final class PlaneStreams {
 
   /** Runs a command in a container. */
   public interface Tools {
-    /** Returns the result; it fails with an {@link IllegalArgumentException} if nothing starts. */
+    /**
+     * Returns the result; it fails with an {@link IllegalArgumentException} if nothing starts.
+     *
+     * @param gaps receives what the command needs and is not simulated
+     */
     CompletableFuture<CommandClient.Result> exec(
-        String machine, PlaneContainer container, List<String> command);
+        String machine, PlaneContainer container, List<String> command, Consumer<Gap> gaps);
   }
 
   private PlaneStreams() {}

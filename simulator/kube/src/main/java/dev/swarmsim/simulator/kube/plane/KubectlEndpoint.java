@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.kubectl.ApiEndpoint;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,6 +44,11 @@ public record KubectlEndpoint(ApiServerProcess process) implements ApiEndpoint {
           @Override
           public void output(int channel, String text) {
             reader.output(channel, text);
+          }
+
+          @Override
+          public void lacked(Gap gap) {
+            reader.lacked(gap);
           }
 
           @Override

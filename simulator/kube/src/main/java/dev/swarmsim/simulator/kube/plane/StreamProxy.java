@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.kube.wire.KubeMessage;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.net.PacketFilters;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,6 +20,9 @@ public final class StreamProxy {
   public interface Reader {
     /** Receives text for channel 1 or 2. The first call says that the stream is open. */
     void output(int channel, String text);
+
+    /** Called before the end if the command has needed something that is not simulated. */
+    default void lacked(Gap gap) {}
 
     /** Called at the end; the error is empty unless the stream failed. */
     void ended(int exitCode, String error);
@@ -65,7 +69,10 @@ public final class StreamProxy {
       String cause = isClosed(node) ? "connect: connection refused" : "i/o timeout";
       ended(
           new KubeMessage.StreamEnd(
-              id, 0, "error dialing backend: dial tcp " + kubelet + ": " + cause));
+              id,
+              0,
+              "error dialing backend: dial tcp " + kubelet + ": " + cause,
+              Optional.empty()));
     }
   }
 
@@ -124,7 +131,10 @@ public final class StreamProxy {
 
   void ended(KubeMessage.StreamEnd end) {
     Optional.ofNullable(streams.remove(end.id()))
-        .ifPresent(handle -> handle.reader.ended(end.exitCode(), end.error()));
+        .ifPresent(handle -> {
+          end.gap().ifPresent(handle.reader::lacked);
+          handle.reader.ended(end.exitCode(), end.error());
+        });
   }
 
   void lost(String peer) {

@@ -7,22 +7,29 @@ import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.kube.node.PlaneStreams;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Runs the commands of {@code kubectl exec} in the container of etcd, which has only its tools. */
 public record ContainerTools(KubeSoftware cluster) implements PlaneStreams.Tools {
   @Override
   public CompletableFuture<CommandClient.Result> exec(
-      String machine, PlaneContainer container, List<String> command) {
-    return ToolRun.done().thenCompose(none -> start(machine, container, command));
+      String machine, PlaneContainer container, List<String> command, Consumer<Gap> gaps) {
+    try {
+      return start(machine, container, command, gaps);
+    } catch (IllegalArgumentException unsimulated) {
+      gaps.accept(new Gap(unsimulated.getMessage()));
+      return CompletableFuture.failedFuture(unsimulated);
+    }
   }
 
   private CompletableFuture<CommandClient.Result> start(
-      String machine, PlaneContainer container, List<String> command) {
+      String machine, PlaneContainer container, List<String> command, Consumer<Gap> gaps) {
     if (container.program() != PlaneProgram.ETCD) {
       throw new IllegalArgumentException(
           "swarmsim does not run commands in the container of " + container.program().command());
@@ -46,7 +53,7 @@ public record ContainerTools(KubeSoftware cluster) implements PlaneStreams.Tools
           "exec: \"%s\": executable file not found in $PATH; this container has etcdctl and etcdutl"
               .formatted(program));
     }
-    var site = new ToolSite(container.launch()::hostPath, Optional.empty(), true);
+    var site = new ToolSite(container.launch()::hostPath, Optional.empty(), true, gaps);
     return new ToolClient(program, cluster)
         .start(machine, List.copyOf(words), variables, site)
         .result();

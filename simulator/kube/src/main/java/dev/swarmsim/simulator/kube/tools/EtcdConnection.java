@@ -187,7 +187,14 @@ record EtcdConnection(
       Consumer<Optional<EtcdError>> result =
           error ->
               error.ifPresentOrElse(
-                  one -> response.completeExceptionally(new ToolException(one.message())),
+                  one ->
+                      response.completeExceptionally(
+                          new ToolException(
+                              one.message(),
+                              1,
+                              one == EtcdError.TIMED_OUT
+                                  ? ToolException.Kind.FAILURE
+                                  : ToolException.Kind.REJECTION)),
                   () -> response.complete(member));
       if (member.isLearner()) {
         result.accept(Optional.of(EtcdError.NOT_FOR_LEARNERS));

@@ -23,13 +23,15 @@ final class KeyCommands {
 
   static CompletableFuture<?> get(ToolRun run) {
     ToolLine line = run.line();
+    if (line.operands().size() > 1) {
+      throw ToolException.lacking("swarmsim does not simulate a range_end; use --prefix");
+    }
     String wanted =
-        line.operand(
-            "get command needs one argument as key; swarmsim does not simulate a range_end");
+        line.operand("get command needs one argument as key and an optional argument as range_end");
     long limit = ToolLine.wholeNumber("limit", line.text("limit", "0"));
     if (!line.isOn("keys-only")) {
-      throw new ToolException(
-          "swarmsim does not store values as Kubernetes encodes them; add --keys-only");
+      throw ToolException.lacking(
+          "swarmsim  does not store values as Kubernetes encodes them; add --keys-only");
     }
     return EtcdConnection.of(run)
         .read()

@@ -44,8 +44,9 @@ final class KubeadmManifests {
   private static void write(ToolRun run, PlaneProgram program) {
     KubeNode node = run.node();
     if (!node.isStaticPod(program.command()) || node.isReplaced()) {
-      throw new ToolException(
-          "swarmsim simulates this phase only on a control plane with static pods that has joined");
+      throw ToolException.lacking(
+          "swarmsim  simulates this phase only on a control plane with static pods that has"
+              + " joined");
     }
     KubeadmFiles files = node.kubeadm().orElseThrow().files();
     files.write(

@@ -25,8 +25,8 @@ final class KubeadmReset {
     run.line().requireNoOperand();
     String skipped = run.line().text("skip-phases", "");
     if (!skipped.isEmpty() && !Stream.of(skipped.split(",", -1)).allMatch(REMOVAL::equals)) {
-      throw new ToolException(
-          "swarmsim can skip only the phase %s, not \"%s\"".formatted(REMOVAL, skipped));
+      throw ToolException.lacking(
+          "swarmsim  can skip only the phase %s, not \"%s\"".formatted(REMOVAL, skipped));
     } else if (!run.line().isOn("force") && !isConfirmed(run)) {
       run.print("[reset] Are you sure you want to proceed? [y/N]: ");
       run.note("nothing can be typed here; add --force");

@@ -20,6 +20,7 @@ import dev.swarmsim.simulator.kube.kubeadm.PlaneHealth;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneLaunch;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.kube.node.PodHost;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +35,6 @@ public record KubeadmSystem(KubeSoftware cluster, String machine) implements Mac
   private static final Pattern ABSENT_OBJECT =
       Pattern.compile(
           "(?:^|[/=])(kubeadm-config|kubelet-config|kube-proxy|coredns|kube-dns|kubeadm:[a-z-]+)$");
-
-  private static final Pattern NOT_FOUND = Pattern.compile("\\(NotFound\\)|No resources found");
-  private static final Pattern MISSING_CONTAINER =
-      Pattern.compile("(?i)no such (?:container|object): (\\S+)");
 
   private KubeNode node() {
     return cluster.node(machine);
@@ -123,17 +120,15 @@ public record KubeadmSystem(KubeSoftware cluster, String machine) implements Mac
   }
 
   @Override
-  public Optional<String> missedBy(String client, List<String> arguments, String errors) {
+  public Optional<Gap> absent(String client, String name) {
     if (client.equals("kubectl")) {
-      return noteOnCommand(client, arguments).filter(any -> NOT_FOUND.matcher(errors).find());
+      return noteOnCommand(client, List.of(name)).map(Gap::new);
     }
-    return MISSING_CONTAINER
-        .matcher(errors)
-        .results()
-        .flatMap(
-            id -> own().containers().all().stream().filter(one -> one.id().startsWith(id.group(1))))
+    return own().containers().all().stream()
+        .filter(one -> !name.isEmpty() && one.id().startsWith(name))
         .findFirst()
-        .map(one -> "docker does not see the container of %s; use crictl".formatted(one.name()));
+        .map(one ->
+            new Gap("docker does not see the container of %s; use crictl".formatted(one.name())));
   }
 
   @Override

@@ -21,8 +21,9 @@ final class ManifestCommand {
     line.requireNoOperand();
     boolean isStaticPod = run.node().isStaticPod(KubeNode.ETCD);
     if (isStaticPod && run.site().isTyped()) {
-      throw new ToolException(
-          "swarmsim does not start etcd by hand on a control plane, where it is a static pod; edit "
+      throw ToolException.lacking(
+          "swarmsim  does not start etcd by hand on a control plane, where it is a static pod; edit"
+              + " "
               + PlaneProgram.ETCD.manifest());
     }
     if (run.checksCredentials()) {
@@ -74,8 +75,8 @@ final class ManifestCommand {
     line.flags()
         .forEach((flag, value) -> {
           if (flag.matches("initial-cluster|.*-(peer|client)-urls") && value.contains("http://")) {
-            throw new ToolException(
-                "swarmsim does not simulate etcd without TLS; write https:// in --%s, and in the URLs of a restore or a new member"
+            throw ToolException.lacking(
+                "swarmsim  does not simulate etcd without TLS; write https:// in --%s, and in the URLs of a restore or a new member"
                     .formatted(flag));
           }
         });

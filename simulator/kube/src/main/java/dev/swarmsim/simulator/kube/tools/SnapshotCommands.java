@@ -70,12 +70,15 @@ final class SnapshotCommands {
               console -> console.write(path, content),
               () -> files.write(run.hostPath(path), content));
     } catch (UncheckedIOException failed) {
+      boolean unsimulated = failed.getMessage().contains("not simulated");
       String cause =
-          failed.getMessage().contains("not simulated")
+          unsimulated
               ? "swarmsim does not have this directory"
               : failed.getMessage().replaceFirst(".*?: ", "").toLowerCase(Locale.ROOT);
       throw new ToolException(
-          "could not open %1$s.part (open %1$s.part: %2$s)".formatted(path, cause), INTERRUPTED);
+          "could not open %1$s.part (open %1$s.part: %2$s)".formatted(path, cause),
+          INTERRUPTED,
+          unsimulated ? ToolException.Kind.GAP : ToolException.Kind.FAILURE);
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +40,7 @@ public record ToolClient(String name, KubeSoftware cluster)
       ToolLine.parse(program, line);
       return Optional.empty();
     } catch (ToolException rejected) {
-      return Optional.of(rejected.getMessage());
+      return Optional.of(rejected.getMessage().replace(ToolLine.HINT, "; "));
     }
   }
 
@@ -49,20 +50,32 @@ public record ToolClient(String name, KubeSoftware cluster)
   }
 
   @Override
-  public Running start(String machine, String text) {
-    return start(machine, text, ToolSite.STEP, List.of());
+  public CompletableFuture<Result> runJudging(
+      String machine, String line, Consumer<Result> clients, Runnable rejected) {
+    return start(machine, line, ToolSite.STEP, List.of(), rejected).result();
   }
 
-  private Running start(String machine, String text, ToolSite site, List<String> notes) {
+  @Override
+  public Running start(String machine, String text) {
+    return start(machine, text, ToolSite.STEP, List.of(), () -> {});
+  }
+
+  private Running start(
+      String machine, String text, ToolSite site, List<String> notes, Runnable onRejected) {
     ToolLine line;
     try {
       line = ToolLine.parse(name, text);
     } catch (ToolException rejected) {
-      return failed(prefix() + rejected.getMessage());
+      if (rejected.exitCode() == 0) {
+        return start(machine, "--help", site, List.of(rejected.getMessage()), onRejected);
+      }
+      rejected.gap().ifPresent(site.gaps());
+      return failed(
+          rejected.exitCode(), (name.equals("etcd") ? "" : prefix()) + rejected.getMessage());
     }
     Optional<String> inaccessible = cluster.node(machine).inaccessible();
     if (inaccessible.isPresent()) {
-      return failed("swarmsim: " + inaccessible.get());
+      return failed(1, "swarmsim: " + inaccessible.get());
     }
     var run = new ToolRun(cluster, machine, line, site);
     notes.forEach(run::note);
@@ -70,7 +83,7 @@ public record ToolClient(String name, KubeSoftware cluster)
     var _ =
         ToolRun.done()
             .thenCompose(none -> line.command().action().apply(run))
-            .whenComplete((value, failure) -> end(run, failure));
+            .whenComplete((value, failure) -> end(run, failure, onRejected));
     return new Running(run.result(), () -> run.end(INTERRUPTED, ""));
   }
 
@@ -88,7 +101,7 @@ public record ToolClient(String name, KubeSoftware cluster)
       String machine, List<String> arguments, Map<String, String> variables, ToolSite site) {
     String text = arguments.stream().map(DockerCommandLine::quote).collect(Collectors.joining(" "));
     if (validate(name, text).isPresent()) {
-      return start(machine, text);
+      return start(machine, text, site, List.of(), () -> {});
     }
     ToolLine line = ToolLine.parse(name, text);
     String prefix = name.matches("etcd|etcdctl") ? name.toUpperCase(Locale.ROOT) + "_" : "=";
@@ -101,6 +114,7 @@ public record ToolClient(String name, KubeSoftware cluster)
           variable.getKey().substring(prefix.length()).toLowerCase(Locale.ROOT).replace('_', '-');
       if (line.flags().containsKey(flag)) {
         return failed(
+            1,
             prefix()
                 + "conflicting environment variable \"%s\" is shadowed by corresponding command-line flag (either unset environment variable or disable flag)"
                     .formatted(variable.getKey()));
@@ -113,7 +127,7 @@ public record ToolClient(String name, KubeSoftware cluster)
     site.console()
         .filter(any -> !cluster.hasStaticPods())
         .ifPresent(console -> reserve(line, console));
-    return start(machine, text, site, notes);
+    return start(machine, text, site, notes, () -> {});
   }
 
   /** Makes the shell refuse the paths that are only names. */
@@ -171,13 +185,22 @@ public record ToolClient(String name, KubeSoftware cluster)
     return messages.map(message -> note + "Error: " + message + "\n").toList();
   }
 
-  private void end(ToolRun run, Throwable failure) {
+  private void end(ToolRun run, Throwable failure, Runnable onRejected) {
     switch (ToolException.cause(failure)) {
       case null -> run.end(0, "");
-      case ToolException error ->
-          run.end(
-              error.exitCode(), error.getMessage().isEmpty() ? "" : prefix() + error.getMessage());
-      case EtcdException error -> run.end(1, prefix() + error.getMessage());
+      case ToolException error -> {
+        error.gap().ifPresent(run.site().gaps());
+        // kubeadm makes several changes, of which only the last is rejected.
+        if (error.isRejection() && name.equals("etcdctl")) {
+          onRejected.run();
+        }
+        run.end(
+            error.exitCode(), error.getMessage().isEmpty() ? "" : prefix() + error.getMessage());
+      }
+      case EtcdException error -> {
+        error.gap().ifPresent(run.site().gaps());
+        run.end(1, prefix() + error.getMessage());
+      }
       case Throwable bug -> run.result().completeExceptionally(bug);
     }
   }
@@ -186,8 +209,8 @@ public record ToolClient(String name, KubeSoftware cluster)
     return name.equals("kubeadm") ? "error: " : "Error: ";
   }
 
-  private static Running failed(String error) {
+  private static Running failed(int exitCode, String error) {
     return new Running(
-        CompletableFuture.completedFuture(new Result(1, "", error + "\n")), () -> {});
+        CompletableFuture.completedFuture(new Result(exitCode, "", error + "\n")), () -> {});
   }
 }

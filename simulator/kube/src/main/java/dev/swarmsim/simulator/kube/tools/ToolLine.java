@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,6 +18,9 @@ import java.util.TreeMap;
  *     false} for a switch
  */
 record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, String> flags) {
+  /** Begins the line after a real error that suggests a correction. */
+  static final String HINT = "\nswarmsim: ";
+
   private static final Map<String, String> SHORT = Map.of("w", "write-out", "f", "force", "v", "v");
 
   /** Parses a line without the name of its program, or throws a {@link ToolException}. */
@@ -25,6 +29,7 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
         ToolCommand.ALL.stream().filter(one -> one.nameWords().getFirst().equals(program)).toList();
     var words = new ArrayList<>(List.of(program));
     var flags = new TreeMap<String, String>();
+    var spellings = new TreeMap<String, String>();
     for (var rest = new ArrayDeque<>(split(line)); !rest.isEmpty(); ) {
       String word = rest.remove();
       if (word.matches("-h|--help") || (word.equals("help") && words.size() == 1)) {
@@ -37,7 +42,7 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
           // The missing command is the cause, and not its flag.
           break;
         }
-        readFlag(word, rest, commands, flags);
+        spellings.put(readFlag(word, rest, commands, flags), word);
       } else {
         words.add(word);
       }
@@ -45,7 +50,7 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
     ToolCommand command = find(commands, words);
     for (String flag : flags.keySet()) {
       if (!command.hasSwitch(flag) && !command.takesValue(flag)) {
-        throw unknownFlag(flag, List.of(command));
+        throw unknownFlag(flag, spellings.get(flag), command);
       }
     }
     return new ToolLine(
@@ -66,15 +71,14 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
     }
   }
 
-  private static void readFlag(
+  /** Returns the name of the flag; a dash and its letter for an unknown shorthand. */
+  private static String readFlag(
       String word, Deque<String> rest, List<ToolCommand> commands, Map<String, String> flags) {
     String written = word.startsWith("--") ? word.substring(2) : word.substring(1);
     String letter = written.isEmpty() ? "" : written.substring(0, 1);
-    if (!word.startsWith("--")
-        && SHORT.containsKey(letter)
-        && !commands.getFirst().name().equals("etcd")) {
+    if (!word.startsWith("--") && !commands.getFirst().name().equals("etcd")) {
       String value = written.substring(1).replaceFirst("^=", "");
-      written = SHORT.get(letter) + (value.isEmpty() ? "" : "=" + value);
+      written = SHORT.getOrDefault(letter, "-" + letter) + (value.isEmpty() ? "" : "=" + value);
     }
     String[] pair = written.split("=", 2);
     String name = pair[0];
@@ -91,8 +95,16 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
     } else if (commands.stream().anyMatch(command -> command.hasSwitch(name))) {
       flags.put(name, Boolean.toString(pair.length == 1 || truth(name, pair[1])));
     } else {
-      throw unknownFlag(name, commands);
+      // As cobra does, take the next word for its value. The command decides on the error.
+      flags.put(name, "");
+      if (pair.length == 1
+          && !RealTools.isSwitch(name)
+          && !rest.isEmpty()
+          && !rest.element().startsWith("-")) {
+        rest.remove();
+      }
     }
+    return name;
   }
 
   /** As in pflag's {@code StringSlice}, an empty value has no element. */
@@ -108,42 +120,75 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
     return value.matches("[1tT].*");
   }
 
-  private static ToolException unknownFlag(String flag, List<ToolCommand> commands) {
+  /** Returns a gap for a real flag, and otherwise the real program's error. */
+  private static ToolException unknownFlag(String flag, String word, ToolCommand command) {
     List<String> known =
-        commands.stream()
-            .flatMap(one -> one.flags().stream())
-            .map(one -> "--" + one.replaceFirst("=.*", ""))
-            .distinct()
-            .toList();
-    String hint =
-        Suggestions.nearest("--" + flag, known)
-            .map(meant -> "did you mean " + meant + "?")
-            .orElse(
-                known.isEmpty()
-                    ? "it takes none"
-                    : "swarmsim simulates " + String.join(", ", known));
-    return new ToolException("unknown flag: --%s; %s".formatted(flag, hint));
+        command.flags().stream().map(one -> "--" + one.replaceFirst("=.*", "")).toList();
+    if (RealTools.hasFlag(command, flag)) {
+      return ToolException.lacking(
+          "swarmsim does not simulate the flag %s of %s; it has %s"
+              .formatted(
+                  word.split("=", 2)[0],
+                  command.name(),
+                  known.isEmpty() ? "none" : String.join(", ", known)));
+    }
+    String hint = hint("--" + flag, known);
+    if (command.name().equals("etcd")) {
+      return new ToolException("flag provided but not defined: -" + flag + hint, 2);
+    }
+    return new ToolException(
+        word.startsWith("--")
+            ? "unknown flag: --" + flag + hint
+            : "unknown shorthand flag: '%s' in %s".formatted(word.substring(1, 2), word));
+  }
+
+  private static String hint(String given, List<String> known) {
+    return Suggestions.nearest(given, known)
+        .map(meant -> HINT + "did you mean " + meant + "?")
+        .orElse("");
   }
 
   private static ToolCommand find(List<ToolCommand> commands, List<String> words) {
+    Optional<String> real = RealTools.command(words);
+    if (real.isPresent()) {
+      throw unsimulated(real.get());
+    }
     for (ToolCommand command : commands) {
-      List<String> name = command.nameWords();
-      if (words.size() >= name.size() && words.subList(0, name.size()).equals(name)) {
+      if (words.size() >= command.nameWords().size() && fits(command.nameWords(), words)) {
         return command;
       }
     }
-    String program = words.getFirst();
-    List<String> known =
-        commands.stream().map(one -> one.name().substring(program.length() + 1)).toList();
-    String given = String.join(" ", words.subList(1, Math.min(3, words.size())));
+    int valid = words.size();
+    while (!beginsAny(commands, String.join(" ", words.subList(0, valid)) + " ")) {
+      valid--;
+    }
+    String group = String.join(" ", words.subList(0, valid));
+    String word = valid < words.size() ? words.get(valid) : "";
+    boolean ofEtcd = !words.getFirst().equals("kubeadm");
+    // A group of kubeadm may be a command too, and etcd's tools take abbreviations.
+    if (ofEtcd ? !word.isEmpty() && beginsAny(commands, group + " " + word) : word.isEmpty()) {
+      throw unsimulated(String.join(" ", words));
+    }
     String hint =
-        given.matches("compact(ion)?( .*)?")
-            ? "write the word compact alone, which drops all revisions but the newest"
-            : Suggestions.nearest(given, known)
-                .map(meant -> "did you mean \"" + meant + "\"?")
-                .orElse("swarmsim simulates " + String.join(", ", known));
+        hint(
+            String.join(" ", words.subList(0, Math.min(3, words.size()))),
+            commands.stream().map(ToolCommand::name).toList());
+    // Within a group, etcd's tools print its help and succeed.
     throw new ToolException(
-        "unknown command \"%s\" for \"%s\"; %s".formatted(given, program, hint));
+        "unknown command \"%s\" for \"%s\"%s".formatted(word, group, hint),
+        ofEtcd && (valid > 1 || word.isEmpty()) ? 0 : 1);
+  }
+
+  private static boolean beginsAny(List<ToolCommand> commands, String start) {
+    return commands.stream().anyMatch(command -> command.name().startsWith(start));
+  }
+
+  private static ToolException unsimulated(String command) {
+    String advice =
+        command.matches("etcdctl compact(ion)?")
+            ? "write the word compact alone, which drops all revisions but the newest"
+            : command.split(" ", 2)[0] + " --help lists what it has";
+    return ToolException.lacking("swarmsim does not simulate " + command + "; " + advice);
   }
 
   boolean isOn(String flag) {

@@ -22,10 +22,12 @@ final class ToolOutput {
   ToolOutput(ToolRun run) {
     this.run = run;
     this.format = run.line().text("write-out", "simple");
-    if (!FORMATS.contains(format)) {
-      throw new ToolException(
-          "unsupported output format \"%s\"; swarmsim prints %s"
+    if (format.matches("fields|protobuf")) {
+      throw ToolException.lacking(
+          "swarmsim does not simulate the output format \"%s\"; it prints %s"
               .formatted(format, String.join(", ", FORMATS)));
+    } else if (!FORMATS.contains(format)) {
+      throw new ToolException("unsupported output format", ToolException.BAD_FEATURE);
     }
   }
 

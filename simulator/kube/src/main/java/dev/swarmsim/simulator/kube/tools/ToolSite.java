@@ -2,7 +2,9 @@ package dev.swarmsim.simulator.kube.tools;
 
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.machine.CommandConsole;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -11,12 +13,17 @@ import java.util.function.UnaryOperator;
  * @param hostPath returns where a path of the command is on the machine
  * @param isTyped whether it needs certificates and tokens. A step stands for a command that has
  *     them
+ * @param gaps receives what a command needs and is not simulated
  */
-record ToolSite(UnaryOperator<String> hostPath, Optional<CommandConsole> console, boolean isTyped) {
+record ToolSite(
+    UnaryOperator<String> hostPath,
+    Optional<CommandConsole> console,
+    boolean isTyped,
+    Consumer<Gap> gaps) {
   static final ToolSite STEP =
-      new ToolSite(path -> UnixPaths.resolve("/root", path), Optional.empty(), false);
+      new ToolSite(path -> UnixPaths.resolve("/root", path), Optional.empty(), false, gap -> {});
 
   static ToolSite of(CommandConsole console) {
-    return new ToolSite(console::resolve, Optional.of(console), true);
+    return new ToolSite(console::resolve, Optional.of(console), true, console::lacks);
   }
 }

@@ -11,6 +11,7 @@ import dev.swarmsim.kubernetes.etcd.StoreTransaction;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.transport.RaftEnvelope;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,8 +94,12 @@ public sealed interface KubeMessage {
   /** Output of a {@link OpenStream}; channel 1 is standard output, and 2 standard error. */
   record StreamOutput(long id, int channel, String text) implements ToServer {}
 
-  /** The end of a stream, with the exit code of a command or an error. */
-  record StreamEnd(long id, int exitCode, String error) implements ToServer {}
+  /**
+   * The end of a stream, with the exit code of a command or an error.
+   *
+   * @param gap what the command has needed and is not simulated
+   */
+  record StreamEnd(long id, int exitCode, String error, Optional<Gap> gap) implements ToServer {}
 
   /** From an API server to a component. */
   sealed interface FromServer extends KubeMessage {}
