@@ -26,6 +26,7 @@ final class ScheduledStep {
   private Optional<Injection> injection = Optional.empty();
   private Optional<CommandResult> result = Optional.empty();
   private boolean foundWritable;
+  private boolean rejected;
 
   /**
    * Schedules a step.
@@ -122,10 +123,10 @@ final class ScheduledStep {
     public CompletableFuture<Result> runWatching(
         String machine, String line, Consumer<Result> clients) {
       boolean writable = stage.facts().writable();
-      CompletableFuture<Result> running = client.runWatching(machine, line, clients);
-      boolean immediate = running.isDone();
+      CompletableFuture<Result> running =
+          client.runJudging(machine, line, clients, () -> rejected = true);
       return running.thenApply(printed -> {
-        Outcome outcome = CommandOutcomes.of(line, printed, immediate);
+        Outcome outcome = CommandOutcomes.of(line, printed, rejected);
         result = Optional.of(resultOf(outcome, printed));
         foundWritable = writable;
         if (step.mayFail()) {
