@@ -189,6 +189,9 @@ public interface PodRuntime {
   /** Returns a sentence on what is assumed of the command of a container, as far as it has run. */
   Optional<String> assumption(String id);
 
+  /** Records that a probe of a container has passed by assumption, for the verdict of a run. */
+  default void noteAssumed(String id, String text) {}
+
   /**
    * Runs the {@code exec}, {@code httpGet}, {@code tcpSocket} or {@code grpc} of a probe or a hook,
    * whose port is a number. A probe also has its {@code kind}, such as {@code readiness}.

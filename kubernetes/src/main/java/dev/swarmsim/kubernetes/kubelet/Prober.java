@@ -211,6 +211,7 @@ final class Prober {
       assumed = true;
       container.inform(
           ContainerContext.NOT_SIMULATED, capitalized(kind) + " probe is assumed to pass: " + text);
+      container.runtime().noteAssumed(run.id(), "its %s probe passes; %s".formatted(kind, text));
     }
   }
 

@@ -109,6 +109,14 @@ public interface SimCluster {
   /** Starts to report those of {@link ScenarioCatalogue#marks} that are not about Raft. */
   default void countMarks(Consumer<String> marks) {}
 
+  /**
+   * Returns a sentence for each job, probe and health check that has passed by assumption, which
+   * begins with its workload. Internal: not a supported API.
+   */
+  default List<String> assumptions() {
+    return List.of();
+  }
+
   /** Reports the future events of workloads that have replicas. */
   default void trackEvents(Consumer<WorkloadEvent> events) {}
 

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -37,6 +38,8 @@ import java.util.stream.Stream;
 final class RunLoop {
   /** The checks that appear only when a run cannot continue. */
   static final List<String> OWN_CHECKS = List.of("cluster", "limits");
+
+  private static final int MAX_ASSUMPTIONS = 5;
 
   private final ScenarioSpec scenario;
   private final SimStage stage;
@@ -255,8 +258,24 @@ final class RunLoop {
         infrastructure.nowNanos(),
         infrastructure.queue().executed(),
         ledger.results(),
-        Stream.concat(infrastructure.findings().stream(), ledger.findings().stream()).toList(),
+        Stream.of(infrastructure.findings(), ledger.findings(), assumptions())
+            .flatMap(List::stream)
+            .toList(),
         marks.counts());
+  }
+
+  /** Returns the notes on what the expectations may rest on. */
+  private List<String> assumptions() {
+    if (RunVerdict.expectedTitles(scenario).isEmpty()) {
+      return List.of();
+    }
+    var notes = new ArrayList<>(new TreeSet<>(stage.cluster().assumptions()));
+    int more = notes.size() - MAX_ASSUMPTIONS;
+    if (more > 1) {
+      notes.subList(MAX_ASSUMPTIONS, notes.size()).clear();
+      notes.add(more + " more; explain lists them for each workload");
+    }
+    return notes.stream().map(note -> RunVerdict.ASSUMED + note).toList();
   }
 
   /** Returns whether the options stop the run early. */

@@ -30,6 +30,9 @@ import java.util.function.Predicate;
  */
 public record RunVerdict(
     boolean held, List<Entry> entries, List<String> warnings, int switchedOff) {
+  /** Begins a warning about a job, probe or health check that has passed by assumption. */
+  static final String ASSUMED = "assumed: ";
+
   /** What a check tests. {@code toString} returns its name in JSON. */
   public enum Kind {
     EXPECTATION,
@@ -217,7 +220,8 @@ public record RunVerdict(
     if (statements.isEmpty()) {
       statements.add("there are no expectations, so only swarmsim's built-in checks were tested");
     }
-    if (warnings.stream().anyMatch(warning -> !warning.startsWith(Ledger.WARNING))) {
+    if (warnings.stream()
+        .anyMatch(warning -> !warning.startsWith(Ledger.WARNING) && !warning.startsWith(ASSUMED))) {
       statements.add("had a warning, such as a fault without an effect, or a step that never ran");
     }
     if (switchedOff > 0) {

@@ -27,6 +27,7 @@ import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.explain.QuorumRepair;
 import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.host.RunningTasks;
@@ -55,6 +56,7 @@ import dev.swarmsim.simulator.world.Troubles;
 import dev.swarmsim.simulator.world.WorldFacts;
 import dev.swarmsim.simulator.world.WorldPlan;
 import dev.swarmsim.simulator.world.node.Machine;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -252,6 +254,21 @@ public final class SwarmCluster implements SimCluster {
     watchedBy(drawing);
     world.machines().running().listen((service, by) -> canvas.containersChanged());
     return drawing;
+  }
+
+  @Override
+  public List<String> assumptions() {
+    var found = new ArrayList<String>();
+    for (ContainerLifecycle one : new Troubles(world).containersOf(task -> true)) {
+      String service = one.task().getServiceAnnotations().getName() + ": ";
+      if (one.task().hasJobIteration()) {
+        one.describeAssumption().ifPresent(text -> found.add(service + text));
+      }
+      one.healthAssumption()
+          .ifPresent(needed ->
+              found.add(service + "its health check passes; swarmsim cannot run " + needed));
+    }
+    return found;
   }
 
   @Override

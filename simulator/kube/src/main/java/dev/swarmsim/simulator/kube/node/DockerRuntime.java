@@ -18,6 +18,7 @@ import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.ImageNameValidator;
+import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.engine.RegistryAddress;
 import dev.swarmsim.simulator.engine.RegistryLogin;
 import dev.swarmsim.simulator.host.ContainerRuntime;
@@ -215,6 +216,11 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
               .nextEnd()
               .thenRun(() -> {
                 watched.remove(container.id());
+                if (PodHost.label(container, PodLabels.ROLE).equals(PodLabels.TASK)) {
+                  own.lifecycle()
+                      .describeAssumption()
+                      .ifPresent(text -> host.noteAssumed(container, text));
+                }
                 timers.after(0, () -> onExit.accept(uid));
               });
     }
@@ -444,6 +450,11 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
         .of(id)
         .map(StandaloneContainer::lifecycle)
         .flatMap(ContainerLifecycle::describeAssumption);
+  }
+
+  @Override
+  public void noteAssumed(String id, String text) {
+    host.containers().standalone().of(id).ifPresent(one -> host.noteAssumed(one.container(), text));
   }
 
   @Override

@@ -31,7 +31,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +45,7 @@ public final class PodHost {
   static final String POD_NAME = "io.kubernetes.pod.name";
 
   private static final int LAST_HOST = 254;
+  private static final int MAX_ASSUMPTIONS = 100;
 
   /**
    * A pod that is connected to the network.
@@ -105,6 +108,7 @@ public final class PodHost {
   /** The actions that resume the probes of imported containers. Each start or stop empties it. */
   private final List<Runnable> restingProbes = new ArrayList<>();
 
+  private final SortedSet<String> assumptions = new TreeSet<>();
   private final Infrastructure infrastructure;
   private Optional<ImportedNode> imported = Optional.empty();
   private Optional<PlaneContainers> plane = Optional.empty();
@@ -446,5 +450,26 @@ public final class PodHost {
   public void onChange(Runnable callback) {
     changed = callback;
     containers.standalone().onChange(callback);
+  }
+
+  /** Returns a sentence for each task and probe that has passed here by assumption. */
+  public List<String> assumptions() {
+    return List.copyOf(assumptions);
+  }
+
+  void noteAssumed(Container container, String text) {
+    Tree pod = sandbox(label(container, POD_UID)).map(Sandbox::pod).orElse(Tree.EMPTY);
+    // A replica set has the name of its deployment and a hash, and a job that of its cron job and a
+    // time.
+    String workload =
+        Owners.controller(pod)
+            .text("name", label(container, POD_NAME))
+            .replace("-" + pod.labels().text("pod-template-hash", " "), "")
+            .replaceFirst("-\\d{8}$", "");
+    if (assumptions.size() < MAX_ASSUMPTIONS) {
+      assumptions.add(
+          "%s, container %s: %s"
+              .formatted(workload, label(container, ContainerLaunches.CONTAINER_NAME), text));
+    }
   }
 }

@@ -248,6 +248,11 @@ public final class KubeCluster implements SimCluster {
   }
 
   @Override
+  public List<String> assumptions() {
+    return software.nodes().stream().flatMap(node -> node.host().assumptions().stream()).toList();
+  }
+
+  @Override
   public void countMarks(Consumer<String> marks) {
     onCommit(change -> new KubeMarks(change, marks).report());
   }

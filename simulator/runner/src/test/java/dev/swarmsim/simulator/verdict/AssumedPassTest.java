@@ -1,0 +1,77 @@
+package dev.swarmsim.simulator.verdict;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A verdict names what has passed only by assumption. */
+class AssumedPassTest {
+  private static final String EXPECTS = "expect: {always: [{from: 80s, that: writable}]}";
+
+  private static List<String> warnings(String client, String line, String rest)
+      throws ScenarioException {
+    String text =
+        """
+        scenario: 1
+        name: assumed
+        cluster: {orchestrator: %s, managers: 1, workers: 1}
+        steps:
+          - at: 10s
+            %s: |-
+              %s
+        ends: 90s
+        %s
+        """
+            .formatted(client.equals("docker") ? "swarm" : "kubernetes", client, line, rest);
+    ScenarioSpec scenario = Orchestrators.parser().read("assumed", text);
+    RunVerdict verdict = RunVerdict.of(scenario, ScenarioRun.run(scenario, RunSettings.DEFAULT));
+    assertTrue(verdict.held(), verdict::toString);
+    return verdict.warnings();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          kubectl | create job work --image app -- migrate
+          docker  | service create -d --name work --mode replicated-job app migrate
+          docker  | service create -d --name work --health-cmd migrate --health-interval 5s app
+          """)
+  void unknownProgramIsNamedWithItsWorkload(String client, String line) throws ScenarioException {
+    List<String> warnings = warnings(client, line, EXPECTS);
+
+    assertEquals(1, warnings.size(), warnings::toString);
+    assertTrue(warnings.getFirst().matches("assumed: work\\b.*migrate.*"), warnings::toString);
+  }
+
+  @Test
+  void replicasOfADeploymentShareOneNoteOnTheirProbe() throws ScenarioException {
+    String apply =
+        "apply -f - <<< '{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec:"
+            + " {replicas: 2, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a:"
+            + " b}}, spec: {containers: [{name: c, image: app, readinessProbe: {exec: {command:"
+            + " [check]}}}]}}}}'";
+
+    List<String> warnings = warnings("kubectl", apply, EXPECTS);
+
+    assertEquals(1, warnings.size(), warnings::toString);
+    assertTrue(
+        warnings.getFirst().startsWith("assumed: web, container c: its readiness probe passes"),
+        warnings::toString);
+  }
+
+  @Test
+  void noNoteWithoutAnAssumptionOrAnExpectation() throws ScenarioException {
+    assertEquals(List.of(), warnings("kubectl", "create job a --image app -- migrate", ""));
+    assertEquals(List.of(), warnings("kubectl", "create job a --image busybox -- true", EXPECTS));
+  }
+}
