@@ -1,6 +1,6 @@
 package dev.swarmsim.server.observed;
 
-import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.container.utility.Utilities;
 import dev.swarmsim.simulator.imported.ValueMask;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +98,7 @@ record CommandOutline(BinaryOperator<String> placeholders) implements ValueMask 
       return argument("export", "", program).map(List::of);
     } else if (SHELL.matcher(String.join(" ", words)).matches()) {
       return Optional.of(words);
-    } else if (!Shell.isProgram(program) && !BUILTINS.contains(program)) {
+    } else if (!Utilities.isProgram(program) && !BUILTINS.contains(program)) {
       return Optional.empty();
     }
     var shown = new ArrayList<>(List.of(program));

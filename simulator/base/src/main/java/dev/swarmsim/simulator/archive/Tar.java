@@ -4,13 +4,16 @@ import dev.swarmsim.simulator.time.VirtualClock;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.ArchiveOutputStream;
@@ -181,8 +184,35 @@ public final class Tar {
     return content.startsWith("#!") ? EXECUTABLE : READABLE;
   }
 
+  /** An entry of an archive, with its name as it is stored and its virtual time. */
+  public record Member(String name, long sizeBytes, long modifiedNanos) {}
+
+  /** Returns the entries of an archive in their order. */
+  public static List<Member> list(String archive) {
+    var members = new ArrayList<Member>();
+    try (var tar = new TarArchiveInputStream(decompressed(FileContent.open(archive)), "UTF-8")) {
+      while (advance(tar)) {
+        TarArchiveEntry entry = tar.getCurrentEntry();
+        checkCount(members.size() + 1);
+        checkSize(tar.getBytesRead() + entry.getRealSize());
+        long millis = entry.getLastModifiedTime().toMillis() - VirtualClock.EPOCH.toEpochMilli();
+        members.add(new Member(entry.getName(), entry.getSize(), millis * 1_000_000));
+      }
+    } catch (IOException | IllegalArgumentException malformed) {
+      throw unreadable(malformed);
+    }
+    return members;
+  }
+
   /** Packs a tree and returns the archive as {@link FileContent}. */
   public static String write(SortedMap<String, String> files) {
+    return write(files, path -> 0);
+  }
+
+  /**
+   * Like {@link #write(SortedMap)}, in the order of the map and with a virtual time for each path.
+   */
+  public static String write(Map<String, String> files, ToLongFunction<String> modifiedNanos) {
     checkCount(files.size());
     if (files.values().stream().mapToLong(String::length).sum()
         > 2L * ArchiveBudget.IMAGES.totalBytes()) {
@@ -193,7 +223,11 @@ public final class Tar {
     try (var tar = new TarArchiveOutputStream(sink, "UTF-8")) {
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
       for (Map.Entry<String, String> file : files.entrySet()) {
-        write(tar, file.getKey().substring(1), file.getValue());
+        write(
+            tar,
+            file.getKey().substring(1),
+            file.getValue(),
+            modifiedNanos.applyAsLong(file.getKey()));
       }
       tar.finish();
       return sink.content();
@@ -202,7 +236,8 @@ public final class Tar {
     }
   }
 
-  private static void write(ArchiveOutputStream<TarArchiveEntry> tar, String name, String content)
+  private static void write(
+      ArchiveOutputStream<TarArchiveEntry> tar, String name, String content, long modifiedNanos)
       throws IOException {
     Optional<String> link = FileContent.linkTarget(content);
     var entry =
@@ -210,7 +245,8 @@ public final class Tar {
             ? new TarArchiveEntry(name, TarConstants.LF_SYMLINK)
             : new TarArchiveEntry(name);
     link.ifPresent(entry::setLinkName);
-    entry.setModTime(VirtualClock.EPOCH.toEpochMilli());
+    entry.setModTime(
+        VirtualClock.EPOCH.toEpochMilli() + Math.floorDiv(modifiedNanos, 1_000_000_000) * 1000);
     entry.setMode(entry.isDirectory() ? EXECUTABLE : mode(content));
     entry.setSize(
         FileContent.isOmitted(content) ? content.length() : FileContent.sizeBytes(content));

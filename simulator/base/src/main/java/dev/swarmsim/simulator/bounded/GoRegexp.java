@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -97,6 +98,12 @@ public final class GoRegexp {
   /** Returns the matches that do not overlap. As in Go, no empty one follows another directly. */
   public List<Match> findAll(String text) {
     var matches = new ArrayList<Match>();
+    forEachMatch(text, matches::add);
+    return matches;
+  }
+
+  /** Visits the matches of {@link #findAll} one at a time, until the visitor returns false. */
+  public void forEachMatch(String text, Predicate<Match> visitor) {
     int end = -1;
     for (com.google.re2j.Matcher found = compiled.matcher(text); found.find(); end = found.end()) {
       Cancellation.check();
@@ -105,10 +112,11 @@ public final class GoRegexp {
         for (int i = 0; i <= found.groupCount(); i++) {
           groups.add(Objects.toString(found.group(i), ""));
         }
-        matches.add(new Match(found.start(), groups));
+        if (!visitor.test(new Match(found.start(), groups))) {
+          return;
+        }
       }
     }
-    return matches;
   }
 
   private static boolean expandsTooFar(String expression) {

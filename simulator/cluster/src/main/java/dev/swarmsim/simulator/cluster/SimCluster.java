@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.explain.QuorumRepair;
 import dev.swarmsim.simulator.explain.Reasons;
+import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -182,6 +183,16 @@ public interface SimCluster {
   /** Returns what the shell of a machine reaches; empty if it has only files of its own. */
   default Optional<MachineAccess> access(String node) {
     return Optional.empty();
+  }
+
+  /** Returns the containers of a machine, if it can have any. Internal: not a supported API. */
+  default Optional<ContainerRuntime> containers(String node) {
+    return Optional.empty();
+  }
+
+  /** Returns the TCP ports of a machine's daemons. Internal: not a supported API. */
+  default List<ListeningPort> listeners(String node) {
+    return List.of();
   }
 
   /** Returns a program such as etcdctl; see {@link Capability#ETCD_TOOLS}. */

@@ -77,6 +77,7 @@ final class Attachment implements ProcessStdin {
     step();
     timer.cancel();
     over = true;
+    processes.gap().ifPresent(reader::lacked);
     reader.ended(code);
   }
 }

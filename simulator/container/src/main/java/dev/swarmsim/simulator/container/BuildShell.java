@@ -3,9 +3,11 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.container.files.MountTable;
+import dev.swarmsim.simulator.container.shell.Identity;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.StandardInput;
+import dev.swarmsim.simulator.container.utility.Utilities;
 import dev.swarmsim.simulator.engine.EngineContent;
 import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.image.ImageConfig;
@@ -33,10 +35,11 @@ public final class BuildShell {
             nowNanos,
             List.of(),
             StandardInput.NONE,
-            false,
             MountTable.of(process),
             FileTrees.resolve("/", process.getDir()),
-            1);
+            1,
+            Identity.ROOT,
+            Utilities.ANY_IMAGE);
     return CommandModel.script(process.getArgsList())
         .map(script -> Shell.evaluateAssuming(script, context))
         .filter(Shell::ended)

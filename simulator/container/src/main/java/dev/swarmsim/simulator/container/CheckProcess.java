@@ -6,7 +6,6 @@ import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Script;
-import dev.swarmsim.simulator.container.shell.ScriptCommands;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.engine.HealthLog;
 import java.util.List;
@@ -47,7 +46,12 @@ final class CheckProcess {
     this.test = test;
     this.network = new NetworkLog(processes, host, true);
     this.files = processes.files();
-    this.context = ProcessContexts.ofHealthCheck(processes.configured(), files, host.nowNanos());
+    this.context =
+        ProcessContexts.ofHealthCheck(
+            processes.configured(),
+            files,
+            host.nowNanos(),
+            new ContainerSystem(processes, host.nowNanos(), false));
     List<String> words = test.subList(1, test.size());
     this.rule = ProgramRules.ofExec(ProgramRule.Role.PROBE, processes, files);
     this.script =
@@ -76,9 +80,7 @@ final class CheckProcess {
 
   /** The exec form cannot run a builtin of the shell. */
   private boolean isNoProgram(String word) {
-    return word.isEmpty()
-        || rule.lacksProgram().test(word)
-        || (ScriptCommands.isImplemented(word) && !Shell.isProgram(word));
+    return word.isEmpty() || rule.lacksProgram().test(word) || Shell.isBuiltin(word);
   }
 
   private Shell evaluate() {

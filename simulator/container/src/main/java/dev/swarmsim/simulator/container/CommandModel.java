@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.ShellReader;
+import dev.swarmsim.simulator.container.utility.Utilities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,11 +63,8 @@ public final class CommandModel {
   /** Models a container's command in the given context. */
   static CommandModel of(ContainerSpec spec, ProcessContext context, ProgramRule programRule) {
     List<String> words = evaluatedWords(spec, programRule.role());
-    // The command sh reads more options, takes arguments, and reports the syntax that it lacks.
-    Optional<Script> script = words.size() == 3 ? script(words) : Optional.empty();
-    if (script.isEmpty() && !words.isEmpty()) {
-      script = Optional.of(Script.ofWords(words));
-    }
+    Optional<Script> script =
+        Optional.of(words).filter(given -> !given.isEmpty()).map(Script::ofWords);
     return new CommandModel(
         script, context, NetworkAccess.NONE, spec.getInit(), FOREVER, programRule);
   }
@@ -75,7 +73,7 @@ public final class CommandModel {
   public static CommandModel of(List<String> words) {
     return of(
         ContainerSpec.newBuilder().addAllArgs(words).build(),
-        new ProcessContext("", Map.of(), Map.of(), 0),
+        new ProcessContext("", Map.of(), Map.of(), Utilities.ANY_IMAGE),
         ProgramRule.DEFAULT);
   }
 

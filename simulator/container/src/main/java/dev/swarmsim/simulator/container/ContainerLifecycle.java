@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.container.settings.StartChecks;
 import dev.swarmsim.simulator.container.shell.ProgramRule;
+import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
@@ -17,6 +18,7 @@ import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.time.WorldPart;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -347,6 +349,11 @@ public final class ContainerLifecycle {
     return processes.exec(plan, directory, reader, ProgramRule.Role.USER);
   }
 
+  /** Opens the container for a shell of the terminal. Internal: not a supported API. */
+  public EnteredContainer enter(ExecPlan plan, String directory) {
+    return new EnteredContainer(processes, host, plan, directory);
+  }
+
   /** Runs the command of a kubelet's probe or hook. Internal: not a supported API. */
   public ExecProcess probe(ExecPlan plan, ExecReader reader) {
     return processes.exec(plan, "", reader, ProgramRule.Role.PROBE);
@@ -401,6 +408,18 @@ public final class ContainerLifecycle {
     return assumption()
         .map(unknown ->
             "swarmsim cannot run %s, and assumes that it %s".formatted(unknown, outcome));
+  }
+
+  /**
+   * Returns what its command has needed and the simulation lacks. Internal: not a supported API.
+   */
+  public Optional<Gap> gap() {
+    return processes.gap();
+  }
+
+  /** Returns false if the container is known to lack a program. Internal: not a supported API. */
+  public boolean mayHaveProgram(String name) {
+    return !Shell.isBuiltin(name) && !ProgramRules.execLacksProgram(name, processes);
   }
 
   /** Attaches a client to the main process's future output and returns its standard input. */

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.StandardInput;
+import dev.swarmsim.simulator.container.shell.SystemView;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.util.ArrayList;
@@ -84,6 +85,11 @@ public final class ExecProcess implements ProcessStdin {
     return exitCode;
   }
 
+  /** Returns its row in the table of processes. */
+  SystemView.Running row() {
+    return new SystemView.Running(pid, String.join(" ", plan.command()));
+  }
+
   /** Records a change by another exec process or another container. */
   void fileChanged(FileChange change) {
     if (!exited()) {
@@ -149,6 +155,7 @@ public final class ExecProcess implements ProcessStdin {
       processes.filesChanged(this, changes);
     }
     if (shell.ended()) {
+      shell.gap().ifPresent(reader::lacked);
       end(shell.status());
     } else {
       wakeAt(shell.wakesNanos());
@@ -173,7 +180,7 @@ public final class ExecProcess implements ProcessStdin {
             changes,
             new StandardInput(plan.terminal(), input),
             pid,
-            programRule.role() == ProgramRule.Role.USER);
+            new ContainerSystem(processes, startedAtNanos, false));
     return Shell.evaluate(script, context, network.live(), ageNanos(), Long.MAX_VALUE, programRule);
   }
 

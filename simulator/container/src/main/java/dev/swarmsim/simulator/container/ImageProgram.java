@@ -153,6 +153,25 @@ public final class ImageProgram {
     return image.origin().isPresent() && origin().isEmpty();
   }
 
+  /** Returns whether the image is known to be Debian or Ubuntu, or to be based on one of them. */
+  boolean extendsDebian() {
+    return origin()
+        .filter(entry -> (repository() + entry.variant().base()).matches(".*(debian|ubuntu).*"))
+        .isPresent();
+  }
+
+  /** Returns the working directory of the public image, in which that may have files. */
+  String publicDirectory() {
+    return originConfig().process().getDir();
+  }
+
+  /** Returns whether a step of its build was assumed, and may have written files that it lacks. */
+  boolean hasAssumedLayers() {
+    return !image.isPublic()
+        && image.layers().stream()
+            .anyMatch(layer -> layer.origin().isEmpty() && !layer.markers().isEmpty());
+  }
+
   /** Returns whether the container runs what a well-known image runs by default. */
   boolean runsWellKnownDefault() {
     return origin().isPresent() && words().isEmpty();

@@ -63,6 +63,11 @@ final class Logs {
       printed
           .subList(terminated, printed.size())
           .forEach(line -> entries.add(new LogEntry(logged.apply(line), false)));
+      shell
+          .flatMap(Shell::gap)
+          .ifPresent(gap ->
+              entries.add(
+                  new LogEntry(new LogLine(end, "swarmsim: " + gap.sentence(), !terminal), true)));
     }
     return List.copyOf(entries.subList(Math.max(0, entries.size() - MAX_LINES), entries.size()));
   }

@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.shell.Identity;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.StandardInput;
+import dev.swarmsim.simulator.container.shell.SystemView;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.text.json.JsonView;
@@ -50,14 +51,13 @@ nobody:x:65534:65534:nobody:/home:/bin/false
    * @param files files in addition to the standard ones
    * @param changes file changes by other processes
    * @param input its standard input
-   * @param fullySimulated whether unsupported commands fail
    */
   static ProcessContext of(
       Container container,
       Map<String, String> files,
       List<FileChange> changes,
       StandardInput input,
-      boolean fullySimulated) {
+      SystemView system) {
     ContainerSpec spec = container.task().getSpec().getContainer();
     return new ProcessContext(
         host(container),
@@ -66,11 +66,11 @@ nobody:x:65534:65534:nobody:/home:/bin/false
         container.startedAtNanos(),
         changes,
         input,
-        fullySimulated,
         mounts(container),
         UnixPaths.resolve("/", spec.getDir()),
         spec.getInit() ? FIRST_CHILD_PID : 1,
-        identity(spec, ""));
+        identity(spec, ""),
+        system);
   }
 
   /** Returns the standard files of a container merged with {@code more}. */
@@ -94,7 +94,7 @@ nobody:x:65534:65534:nobody:/home:/bin/false
       List<FileChange> changes,
       StandardInput input,
       int pid,
-      boolean fullySimulated) {
+      SystemView system) {
     ContainerSpec spec = container.task().getSpec().getContainer();
     var all = new ArrayList<>(spec.getEnvList());
     all.addAll(plan.environment());
@@ -105,16 +105,16 @@ nobody:x:65534:65534:nobody:/home:/bin/false
         startedAtNanos,
         changes,
         input,
-        fullySimulated,
         mounts(container),
         UnixPaths.resolve("/", directory.isEmpty() ? spec.getDir() : directory),
         pid,
-        identity(spec, plan.user()));
+        identity(spec, plan.user()),
+        system);
   }
 
   /** Returns the context of a health check. */
   static ProcessContext ofHealthCheck(
-      Container container, Map<String, String> files, long startedAtNanos) {
+      Container container, Map<String, String> files, long startedAtNanos, SystemView system) {
     ContainerSpec spec = container.task().getSpec().getContainer();
     return new ProcessContext(
         host(container),
@@ -123,11 +123,11 @@ nobody:x:65534:65534:nobody:/home:/bin/false
         startedAtNanos,
         List.of(),
         StandardInput.NONE,
-        false,
         mounts(container),
         UnixPaths.resolve("/", spec.getDir()),
         FIRST_CHILD_PID,
-        identity(spec, ""));
+        identity(spec, ""),
+        system);
   }
 
   /**

@@ -4,12 +4,14 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.files.FileLayer;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.shell.NetworkAccess;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.StandardInput;
+import dev.swarmsim.simulator.container.shell.SystemView;
 import dev.swarmsim.simulator.container.tool.NetworkTools;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
@@ -18,7 +20,9 @@ import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.ImageDefaults;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.time.WorldPart;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,7 +163,11 @@ final class Processes {
     ContainerSpec spec = now.task().getSpec().getContainer();
     ProcessContext context =
         ProcessContexts.of(
-            now, mounts().mountOver(files, host.files()), List.of(), StandardInput.NONE, false);
+            now,
+            mounts().mountOver(files, host.files()),
+            List.of(),
+            StandardInput.NONE,
+            new ContainerSystem(this, now.startedAtNanos(), true));
     ProgramRule asServer = ProgramRules.ofMain(ProgramRule.Role.SERVER, spec, program, behaviour);
     return UnsupportedCommands.warning(
         now, behaviour, CommandModel.of(spec, context, asServer).with(network.recorded()));
@@ -190,7 +198,12 @@ final class Processes {
     ProgramRule.Role role = ProgramRules.role(now, program, behaviour);
     return CommandModel.of(
             spec,
-            ProcessContexts.of(now, files, foreignChanges, input, role == ProgramRule.Role.USER),
+            ProcessContexts.of(
+                now,
+                files,
+                foreignChanges,
+                input,
+                new ContainerSystem(this, now.startedAtNanos(), true)),
             ProgramRules.ofMain(role, spec, program, behaviour))
         .with(access)
         .withSigterm(sigtermNanos);
@@ -202,6 +215,28 @@ final class Processes {
       return Optional.empty();
     }
     return stepped.isPresent() ? stepped.get().assumption() : assumption;
+  }
+
+  /**
+   * Returns what a main process that has ended needed, and did not get or only got by assumption.
+   */
+  Optional<Gap> gap() {
+    if (!behaviour.exits().isEmpty() || container().startedAtNanos() == 0 || assumesServer()) {
+      return Optional.empty();
+    }
+    return command()
+        .flatMap(model -> model.evaluate(ageNanos()))
+        .flatMap(shell ->
+            shell
+                .gap()
+                .or(() ->
+                    shell
+                        .assumption()
+                        .map(unknown ->
+                            new Gap(
+                                "the container needs "
+                                    + unknown
+                                    + ", which is not simulated, and was assumed to succeed"))));
   }
 
   /** Returns whether the main process counts as a server from its first unknown command on. */
@@ -275,14 +310,17 @@ final class Processes {
 
   /** Returns the command lines of the main process and of the child that it waits for. */
   List<String> commands() {
-    List<String> words = CommandModel.words(container().task().getSpec().getContainer());
-    String own =
-        words.isEmpty()
-            ? ImageDefaults.apply(container.get().orElseThrow(), program.image()).command()
-            : String.join(" ", words);
+    String own = mainCommand();
     var commands = new ArrayList<String>(List.of(own));
     evaluate().flatMap(Shell::child).filter(child -> !child.equals(own)).ifPresent(commands::add);
     return commands;
+  }
+
+  private String mainCommand() {
+    List<String> words = CommandModel.words(container().task().getSpec().getContainer());
+    return words.isEmpty()
+        ? ImageDefaults.apply(container.get().orElseThrow(), program.image()).command()
+        : String.join(" ", words);
   }
 
   /** Returns how long the main process has been running, or ran until it exited. */
@@ -297,10 +335,56 @@ final class Processes {
     return commandModel().files(ageNanos());
   }
 
-  /** Returns whether an exec process or another container has deleted a file. */
-  boolean wasDeleted(String path) {
+  /** Returns whether an exec process or another container has deleted a file up to a time. */
+  boolean wasDeleted(String path, long untilNanos) {
     return foreignChanges.stream()
+        .filter(change -> change.atNanos() <= untilNanos + 1)
         .anyMatch(change -> change.kind() == FileChange.Kind.DELETE && change.path().equals(path));
+  }
+
+  /** Returns the time of a file for a process that has started at a time. */
+  long modifiedNanos(String path, long startedNanos, boolean isMain) {
+    Optional<String> onHost = mounts().toHost(path);
+    if (onHost.isPresent()) {
+      return host.files().store().modifiedNanos(onHost.get()).orElse(0);
+    }
+    var times = new FileLayer(program.image().files());
+    Stream.concat(foreignChanges.stream(), isMain ? Stream.empty() : mainChanges().stream())
+        .filter(change -> change.atNanos() <= startedNanos + 1)
+        .sorted(Comparator.comparingLong(FileChange::atNanos))
+        .forEach(times::apply);
+    return times
+        .modifiedNanos(path)
+        .orElse(
+            injectedFiles().containsKey(path)
+                ? container().createdAtNanos()
+                : program.image().createdAtNanos());
+  }
+
+  /** Returns the processes, as the main process or as another one sees them. */
+  List<SystemView.Running> table(boolean forMain) {
+    var table = new ArrayList<SystemView.Running>();
+    List<String> commands = forMain ? List.of(mainCommand()) : commands();
+    boolean init = container().task().getSpec().getContainer().getInit();
+    if (init) {
+      table.add(new SystemView.Running(1, "/sbin/docker-init -- " + commands.getFirst()));
+    }
+    table.add(
+        new SystemView.Running(
+            init ? ProcessContexts.FIRST_CHILD_PID - 1 : 1, commands.getFirst()));
+    commands.stream()
+        .skip(1)
+        .forEach(
+            child -> table.add(new SystemView.Running(ProcessContexts.FIRST_CHILD_PID, child)));
+    execs.stream()
+        .filter(process -> !process.exited())
+        .forEach(process -> table.add(process.row()));
+    return table;
+  }
+
+  /** Returns whether the main process has reached a program that is not simulated, such as apk. */
+  boolean mayHaveInstalledPackages() {
+    return evaluate().filter(main -> main.unknown() || main.assumption().isPresent()).isPresent();
   }
 
   /** Returns the file changes of the main process, oldest first. */

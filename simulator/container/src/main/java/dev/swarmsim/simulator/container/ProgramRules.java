@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.container.files.MountTable;
+import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.settings.StartChecks;
 import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.engine.Container;
@@ -27,6 +28,16 @@ final class ProgramRules {
 
   private static final Pattern KERNEL = Pattern.compile("/(dev|proc|sys)(/.*)?");
   private static final Pattern SYSTEM = Pattern.compile("/(s?bin|etc|lib|opt|run|usr|var)(/.*)?");
+
+  /** What a well-known image may have outside its working directory. The star is a whole list. */
+  private static final Pattern OF_AN_IMAGE =
+      Pattern.compile(
+          "/(\\*|[^/]*entrypoint.*|root/\\..*|(s?bin|boot|dev|etc|home|lib|lib64|opt|proc|run|sys|usr|var)(/.*)?)");
+
+  /** The sources of binds whose files a real machine has, and ours lacks. */
+  private static final Pattern OF_THE_MACHINE =
+      Pattern.compile(
+          "/(s?bin|boot|dev|lib|proc|run|sys|usr|var/(log|run)|etc(?!/kubernetes))(/.*)?");
 
   /** The label's exit code, and the nanoseconds until the exit. */
   private static final Pattern EXIT = Pattern.compile("[0-9]{1,3} ([0-9]{1,18}|never)");
@@ -57,10 +68,31 @@ final class ProgramRules {
     return new ProgramRule(
         role,
         name -> behaviour.exits().isEmpty() && !name.equals(DEFAULT_COMMAND) && program.lacks(name),
-        path -> mainKnowsFile(path, MountTable.of(spec), program),
+        path ->
+            role == ProgramRule.Role.TASK || role == ProgramRule.Role.UTILITY
+                ? mainKnowsFile(path, MountTable.of(spec), program)
+                : knowsFile(path, MountTable.of(spec), program),
         !program.hasUnknownBase(),
         // A kubelet rotates logs, and Docker by default does not.
         PodLabels.isInPod(spec));
+  }
+
+  /**
+   * Returns whether a path that a typed command or a server misses is really absent, apart from the
+   * directories that are listed for its image.
+   */
+  private static boolean knowsFile(String path, MountTable mounts, ImageProgram program) {
+    if (mounts.isMounted(path)) {
+      return mounts.toHost(path).filter(OF_THE_MACHINE.asMatchPredicate()).isEmpty();
+    } else if (program.image().origin().isEmpty()) {
+      return !KERNEL.matcher(path).matches();
+    }
+    String directory = FileTrees.resolve("/", program.publicDirectory());
+    return path.startsWith("/run/secrets/")
+        || !(program.hasUnknownBase()
+            || program.hasAssumedLayers()
+            || OF_AN_IMAGE.matcher(path).matches()
+            || (!directory.equals("/") && UnixPaths.isIn(path, directory)));
   }
 
   private static boolean mainKnowsFile(String path, MountTable mounts, ImageProgram program) {
@@ -80,26 +112,23 @@ final class ProgramRules {
     return new ProgramRule(
         role,
         name -> execLacksProgram(name, processes),
-        path -> execKnowsFile(path, processes, files),
+        path ->
+            role == ProgramRule.Role.USER
+                ? knowsFile(
+                    path, ProcessContexts.mounts(processes.container()), processes.program())
+                : execKnowsFile(path, processes, files),
         !processes.program().hasUnknownBase(),
         false);
   }
 
-  private static boolean execLacksProgram(String name, Processes processes) {
+  static boolean execLacksProgram(String name, Processes processes) {
     if (name.contains(" ")) {
       // A common user error: a whole command line in place of the program.
       return !name.startsWith("/") || name.matches(".* (-|https?://).*");
     }
     ImageProgram program = processes.program();
     return program.lacks(name)
-        && !(program.repository().equals("alpine") && mayHaveInstalledPackages(processes));
-  }
-
-  private static boolean mayHaveInstalledPackages(Processes processes) {
-    return processes
-        .evaluate()
-        .filter(main -> main.unknown() || main.assumption().isPresent())
-        .isPresent();
+        && !(program.repository().equals("alpine") && processes.mayHaveInstalledPackages());
   }
 
   private static boolean execKnowsFile(
@@ -110,7 +139,7 @@ final class ProgramRules {
     }
     if (path.equals("/dev/null")
         || path.startsWith("/run/secrets/")
-        || processes.wasDeleted(path)) {
+        || processes.wasDeleted(path, Long.MAX_VALUE - 1)) {
       return true;
     }
     ImageProgram program = processes.program();

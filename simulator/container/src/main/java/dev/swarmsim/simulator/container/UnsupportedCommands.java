@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.container.shell.ScriptCommands;
 import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.container.utility.Utilities;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.scenario.Behaviour;
@@ -26,14 +27,13 @@ import java.util.regex.Pattern;
 final class UnsupportedCommands {
   private static final Pattern UTILITY =
       Pattern.compile(
-          "(/usr)?(/s?bin/)?(apk|apt|apt-get|awk|base64|basename|chmod|chown|cp|curl|cut|df|diff"
-              + "|dig|dirname|du|find|free|getent|grep|groups|gzip|head|id|ifconfig|ip|ln|md5sum"
-              + "|mktemp|mount|mv|netstat|nproc|nslookup|printf|ps|readlink|rmdir|sed|seq|sha256sum"
-              + "|sort|stat|tar|tr|tty|uname|uniq|uptime|wc|wget|which|whoami)");
+          "(/usr)?(/s?bin/)?(apk|apt|apt-get|df|diff|free|groups|gzip|ifconfig|ln|md5sum|netstat"
+              + "|nproc|readlink|rmdir|sha256sum|stat|tty|uname|uptime)");
 
   /** Implemented commands whose arguments can name any program, or make them run forever. */
   private static final Pattern LAUNCHER =
-      Pattern.compile("(.*/)?(ash|bash|env|exec|nc|ping|sh|tail)");
+      Pattern.compile(
+          "(.*/)?(\\.|ash|bash|command|env|eval|exec|nc|ping|sh|source|tail|timeout|watch|xargs)");
 
   /** Images whose real default command is a shell, which exits immediately without input. */
   private static final Set<String> BASE_IMAGES = Set.of("alpine", "busybox", "debian", "ubuntu");
@@ -56,7 +56,7 @@ final class UnsupportedCommands {
     String name = words.getFirst();
     return LAUNCHER.matcher(name).matches()
         ? words.size() > 1
-        : !ScriptCommands.isImplemented(name) && !UTILITY.matcher(name).matches();
+        : !Utilities.isProgram(name) && !Shell.isBuiltin(name) && !UTILITY.matcher(name).matches();
   }
 
   /** Returns the warning for a container that was just created, if it needs one. */

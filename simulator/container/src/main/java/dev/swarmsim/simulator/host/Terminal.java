@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.host;
 import dev.swarmsim.simulator.container.ProcessStdin;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.Typing;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,6 +39,11 @@ public final class Terminal implements Typing {
       @Override
       public void printed(String text, boolean error) {
         screen.printed(text.replace("\n", "\r\n"), false);
+      }
+
+      @Override
+      public void lacked(Gap gap) {
+        screen.lacked(gap);
       }
 
       @Override

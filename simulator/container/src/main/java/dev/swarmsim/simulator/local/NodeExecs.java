@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.local;
 import dev.swarmsim.simulator.container.ContainerFiles;
 import dev.swarmsim.simulator.container.ExecProcess;
 import dev.swarmsim.simulator.container.settings.ExecChecks;
-import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.container.utility.Utilities;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.EngineException;
@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.host.HostContainer;
 import dev.swarmsim.simulator.host.Terminal;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -189,9 +190,11 @@ public final class NodeExecs implements EngineExecs {
           entry.plan,
           entry.options.directory());
       String program = entry.plan.command().getFirst();
-      if (!Shell.isProgram(program)
-          && !program.matches("mount|tar")
-          && !files.hasScript(program, entry.options.directory())) {
+      if (!Utilities.isProgram(program) && !files.hasScript(program, entry.options.directory())) {
+        if (container.lifecycle().mayHaveProgram(program)) {
+          reader.lacked(
+              new Gap("the image may have the program " + program + ", but it is not simulated"));
+        }
         throw ExecChecks.notFound(program);
       }
     } catch (EngineException error) {
@@ -207,6 +210,11 @@ public final class NodeExecs implements EngineExecs {
           @Override
           public void printed(String text, boolean error) {
             output.printed(text, error);
+          }
+
+          @Override
+          public void lacked(Gap gap) {
+            output.lacked(gap);
           }
 
           @Override

@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.container.CommandModel.End;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.ProgramRule;
+import dev.swarmsim.simulator.container.utility.Utilities;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 final class CommandModelTest {
   private static final long SECOND = 1_000_000_000L;
-  private static final ProcessContext ALONE = new ProcessContext("", Map.of(), Map.of(), 0);
+  private static final ProcessContext ALONE =
+      new ProcessContext("", Map.of(), Map.of(), Utilities.ANY_IMAGE);
 
   @Test
   void sleepExitsWithZeroAfterItsDuration() {

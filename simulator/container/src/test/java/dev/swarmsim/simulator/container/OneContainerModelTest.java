@@ -136,7 +136,7 @@ final class OneContainerModelTest {
           postgres # serve            # pgrep backup && exit 1          # 0   # the program pgrep
           postgres # serve            # pgrep backup; test $? = 1       # 0   # the program pgrep
           postgres # serve            # ! pgrep backup                  # 0   # the program pgrep
-          postgres # serve            # ps >/tmp/p; grep pg /tmp/p      # 0   # the program ps
+          postgres # serve            # ps >/tmp/p; grep pg /tmp/p      # 0   # this use of ps
           postgres # serve            # test $MODE = up                 # 0   # the variable MODE
           postgres # serve            # echo >/dev/tcp/db/1             # 0   # /dev/tcp
           shop/app # serve            # curl -f example.com             # 0   # the host example.com

@@ -10,6 +10,7 @@ import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
 import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.container.utility.Utilities;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.PodLabels;
@@ -67,7 +68,7 @@ final class PodProgramsTest {
           task   # shop/app # migrate; exit 3                                # 3    # the program migrate
           task   # shop/app # set -euo pipefail; migrate; false; true        # 1    # the program migrate
           task   # shop/app # if broken; then exit 1; fi                     # 0    # the program broken
-          task   # busybox  # set -e; v=$(echo a b | sed 1d); test "$v" = 2  # 0    # the program sed
+          task   # busybox  # set -e; v=$(echo a b | rev); test "$v" = 2     # 0    # the program rev
           task   # busybox  # set -e; v=$(echo a b | awk 1); test "$v" = 2   # 1    #
           task   # busybox  # v=$(echo 1 | awk '{print $1+1}'); exit 1       # 0    # this use of awk
           task   # busybox  # v=; if [ $v -eq 200 ]; then exit; fi; exit 4   # 4    #
@@ -79,7 +80,8 @@ final class PodProgramsTest {
           task   # busybox  # cat /missing                                   # 1    #
           task   # shop/app # test -f /opt/app/schema.sql                    # 0    # the file /opt/app/schema.sql
           task   # shop/app # test -n "$APP_HOME"                            # 0    # the variable APP_HOME of the image
-          task   # shop/app # . /opt/lib.sh; exit 1                          # 0    # the program .
+          task   # shop/app # . /opt/lib.sh; exit 1                          # 0    # this use of .
+
           task   # busybox  # until test -f /tmp/go; do sleep 1; done        # runs #
           task   # busybox  # tail -f /dev/null                              # runs #
           server # shop/app # serve; exit 1                                  # runs # the program serve
@@ -149,7 +151,7 @@ final class PodProgramsTest {
     afterAMinute(spec("server", "busybox", "mkdir /data; sleep 1d"))
         .exec(plan("ls", "/"), into(output));
     assertEquals(
-        "bin data dev etc home lib proc root sys tmp usr var ",
+        "bin data dev etc home lib lib64 proc root sys tmp usr var ",
         output.toString().replace('\n', ' '));
   }
 
@@ -161,7 +163,7 @@ final class PodProgramsTest {
         CommandModel.of(
                 spec("server", "busybox", "for i in $(seq 500); do seq 99999; sleep 1; done")
                     .build(),
-                new ProcessContext("", Map.of(), Map.of(), 0),
+                new ProcessContext("", Map.of(), Map.of(), Utilities.ANY_IMAGE),
                 rule)
             .evaluate(Long.MAX_VALUE)
             .orElseThrow();
@@ -175,7 +177,7 @@ final class PodProgramsTest {
     ContainerLifecycle container =
         afterAMinute(spec("server", "busybox", "mkdir /a; printf 'grün\\nblau' > /a/b; sleep 1d"));
     var archive = new StringBuilder();
-    container.exec(plan("tar", "cf", "-", "/a"), into(archive));
+    container.exec(plan("tar", "cf", "-", "a"), into(archive));
 
     ExecProcess unpacking =
         container.exec(plan("tar", "-xmf", "-", "-C", "/tmp"), into(new StringBuilder()));

@@ -17,7 +17,8 @@ class MountedFilesTest {
         "two\n",
         engine.docker("run --rm -v /:/host busybox ls /host/var/lib/docker/volumes/inner/_data"));
     engine.docker("run --rm -v /srv/a:/x busybox sh -c 'rm -r /x/*; mkdir /x/empty'");
-    assertEquals("empty\n", engine.docker("run --rm -v /srv/a:/x busybox ls /x /x/empty"));
+    assertEquals(
+        "/x:\nempty\n\n/x/empty:\n", engine.docker("run --rm -v /srv/a:/x busybox ls /x /x/empty"));
   }
 
   @Test
@@ -76,7 +77,7 @@ class MountedFilesTest {
     engine.docker("start box");
     engine.docker("exec box touch /t/a /v/b /c");
     engine.docker("restart box");
-    assertEquals("b\n/c\n", engine.docker("exec box ls /t /v /c"));
+    assertEquals("/c\n\n/t:\n\n/v:\nb\n", engine.docker("exec box ls /t /v /c"));
     assertEquals("A /c\nA /t\nA /v\n", engine.docker("diff box"));
   }
 

@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.NodeDescription;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.DockerResult;
 import dev.swarmsim.simulator.docker.Workspace;
@@ -55,6 +56,10 @@ final class TestEngine {
 
   Engine api() {
     return engine;
+  }
+
+  ContainerLifecycle container(String name) {
+    return host.containers().find(name).lifecycle();
   }
 
   /** Types a docker command, and advances time until it exits. */

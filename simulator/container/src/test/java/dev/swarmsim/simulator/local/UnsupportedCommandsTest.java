@@ -11,8 +11,8 @@ class UnsupportedCommandsTest {
   @Test
   void utilitiesFailImmediatelyWithAWarning() {
     engine.reports("run --rm busybox uname", 127, "WARNING: swarmsim runs no images");
-    engine.reports("run --rm busybox sh -c 'echo a; ps'", 127, "ps: not found");
-    engine.reports("run --rm busybox ls -la", 2, "does not support these arguments");
+    engine.reports("run --rm busybox sh -c 'df || true'", 127, "cannot simulate");
+    engine.reports("run --rm busybox ls -S", 125, "cannot simulate");
   }
 
   @Test
@@ -29,9 +29,7 @@ class UnsupportedCommandsTest {
 
   @Test
   void pathsAreNormalizedAndTheMainProcessHasPidOne() {
-    assertEquals(
-        "hostname\nhosts\npasswd\nresolv.conf\n",
-        engine.docker("run --rm busybox ls //etc/../etc/."));
+    assertEquals("bin\nsbin\n", engine.docker("run --rm busybox ls //etc/../usr/."));
     assertEquals("1\n/app\n", engine.docker("run --rm -w /app busybox sh -c 'echo $$; pwd'"));
   }
 }

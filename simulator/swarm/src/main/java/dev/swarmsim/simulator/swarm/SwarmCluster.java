@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.swarm;
 
 import dev.swarmsim.scheduler.leader.LoopFactory;
+import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.orchestrator.OrchestratorLoops;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.Checks;
@@ -11,6 +12,7 @@ import dev.swarmsim.simulator.cluster.ClusterContainers;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.ListableObjects;
+import dev.swarmsim.simulator.cluster.ListeningPort;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.MachineAccess;
 import dev.swarmsim.simulator.cluster.PublishedPort;
@@ -28,7 +30,10 @@ import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
+import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.engine.EngineInfo;
 import dev.swarmsim.simulator.explain.QuorumRepair;
+import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.host.RunningTasks;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
@@ -61,6 +66,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -217,6 +223,29 @@ public final class SwarmCluster implements SimCluster {
             platform.network().outside(),
             Optional.of(new SwarmDirectory(world, machine)),
             Optional.empty()));
+  }
+
+  @Override
+  public Optional<ContainerRuntime> containers(String node) {
+    return Optional.of(world.machines().named(node).containers());
+  }
+
+  /** The ports of the routing mesh are those of the tasks that the node knows. */
+  @Override
+  public List<ListeningPort> listeners(String node) {
+    Optional<EngineInfo> info =
+        world.engine(node).map(Engine::info).filter(known -> known.state().equals("active"));
+    var ports = new TreeSet<Integer>();
+    if (info.isPresent()) {
+      ports.addAll(info.get().manager() ? List.of(2377, 7946) : List.of(7946));
+      world.gossip().known(world.machines().named(node)).stream()
+          .flatMap(backend -> backend.task().getEndpoint().getPortsList().stream())
+          .filter(port ->
+              port.getPublishMode() == PortConfig.PublishMode.INGRESS
+                  && port.getProtocol() == PortConfig.Protocol.TCP)
+          .forEach(port -> ports.add(port.getPublishedPort()));
+    }
+    return ports.stream().map(port -> new ListeningPort("*", port, "dockerd")).toList();
   }
 
   @Override

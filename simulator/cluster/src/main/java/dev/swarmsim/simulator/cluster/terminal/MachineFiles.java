@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.container.shell.FileAccessException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,8 +24,9 @@ import java.util.stream.Stream;
  * The files of a machine as its shell sees them: those that containers can mount, and the {@link
  * StateFiles} of the orchestrator.
  *
- * <p>A real machine has many more, and some of them configure its daemons. So any use of a system
- * directory is refused, since "no such file" would be false and a write would have no effect.
+ * <p>A real machine has many more, and some of them configure its daemons. So a system directory is
+ * listed only in part, and any other use of it is refused, since "no such file" would be false and
+ * a write would have no effect.
  */
 final class MachineFiles implements FileStore {
   /** What the shells of one terminal may write, on all machines together. */
@@ -51,13 +53,29 @@ final class MachineFiles implements FileStore {
           "/var/lib",
           "/var/log",
           "/var/run");
-  private static final String VOLUMES = "/var/lib/docker/volumes";
+  private static final String DOCKER = "/var/lib/docker";
+  private static final String VOLUMES = DOCKER + "/volumes";
+
+  private static final String CONTAINERS = DOCKER + "/containers";
+
+  /** Directories of dockerd whose names are shown, and whose content is not simulated. */
+  private static final List<String> OF_DOCKER =
+      List.of(
+          "buildkit",
+          "containers",
+          "image/overlay2",
+          "network",
+          "overlay2",
+          "plugins",
+          "runtimes",
+          "tmp");
 
   /** The directories that always exist. */
   private static final FileLayer SKELETON =
       new FileLayer(
           Stream.concat(
-                  SYSTEM.stream(),
+                  Stream.concat(
+                      SYSTEM.stream(), OF_DOCKER.stream().map(name -> DOCKER + "/" + name)),
                   Stream.of(
                       "/data",
                       "/home",
@@ -195,12 +213,12 @@ final class MachineFiles implements FileStore {
   private void furnish(FileStore files) {
     quota.usedBytes -= sizes.values().stream().mapToLong(Long::longValue).sum();
     sizes.clear();
-    long nowNanos = cluster.infrastructure().nowNanos();
-    files.apply(new FileChange(nowNanos, FileChange.Kind.WRITE, ShellLogins.HOME + "/", ""));
+    // They have been there from the start, whenever a shell first looks.
+    files.apply(new FileChange(0, FileChange.Kind.WRITE, ShellLogins.HOME + "/", ""));
     home.forEach((path, text) ->
         files.apply(
             new FileChange(
-                nowNanos, FileChange.Kind.WRITE, UnixPaths.resolve(ShellLogins.HOME, path), text)));
+                0, FileChange.Kind.WRITE, UnixPaths.resolve(ShellLogins.HOME, path), text)));
   }
 
   @Override
@@ -237,7 +255,36 @@ final class MachineFiles implements FileStore {
   }
 
   private boolean isDirectory(String path) {
-    return SKELETON.has(path);
+    return SKELETON.has(path)
+        || (path.startsWith(CONTAINERS) && containerDirectories().anyMatch((path + "/")::equals));
+  }
+
+  private Stream<String> containerDirectories() {
+    return cluster.containers(machine).stream()
+        .flatMap(runtime -> runtime.all().stream())
+        .map(container -> CONTAINERS + "/" + container.id() + "/");
+  }
+
+  @Override
+  public boolean listsAll(String directory) {
+    boolean ofSystem =
+        SYSTEM.stream()
+            .anyMatch(root -> UnixPaths.isIn(directory, root) || directory.equals("/var"));
+    return !ofSystem
+        || isSimulated(directory)
+        || UnixPaths.isIn(directory, VOLUMES)
+        || directory.matches(DOCKER + "(/containers|/image)?")
+        || state.filter(own -> own.contains(directory) || own.isBeside(directory)).isPresent();
+  }
+
+  @Override
+  public OptionalLong modifiedNanos(String path) {
+    return host.store().modifiedNanos(path);
+  }
+
+  @Override
+  public void modifiedNanos(String path, long timeNanos) {
+    host.store().modifiedNanos(path, timeNanos);
   }
 
   @Override
@@ -252,8 +299,16 @@ final class MachineFiles implements FileStore {
 
   @Override
   public List<String> paths(String root) {
-    var paths = new TreeSet<>(store(root, false).paths(root));
+    // A directory that exists can be listed, even if only in part.
+    boolean listed = root.endsWith("/") && isDirectory(UnixPaths.resolve("/", root));
+    var paths = new TreeSet<>(store(listed ? ShellLogins.HOME : root, false).paths(root));
     paths.addAll(SKELETON.paths(root));
+    if (UnixPaths.isIn(CONTAINERS, root) || root.equals(CONTAINERS + "/")) {
+      containerDirectories().forEach(paths::add);
+    }
+    if (root.equals("/etc/")) {
+      paths.add("/etc/hostname");
+    }
     state.ifPresent(own -> paths.addAll(own.paths(root)));
     if (state.filter(own -> own.contains(root)).isPresent()) {
       paths.addAll(host.store().paths(root));

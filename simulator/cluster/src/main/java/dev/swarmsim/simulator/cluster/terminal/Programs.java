@@ -18,12 +18,12 @@ import java.util.function.Supplier;
 final class Programs {
   private static final Map<String, MachineProgram> OWN =
       Map.ofEntries(
-          Map.entry("hostname", MachineProgram.instant(SystemPrograms::hostname)),
           Map.entry("nano", SystemPrograms::edit),
           Map.entry("poweroff", MachineProgram.instant(FaultPrograms::power)),
           Map.entry("reboot", MachineProgram.instant(FaultPrograms::power)),
           Map.entry("scp", RemotePrograms::scp),
           Map.entry("service", Systemctl::service),
+          Map.entry("ss", MachineProgram.instant(SystemPrograms::sockets)),
           Map.entry("ssh", RemotePrograms::ssh),
           Map.entry("su", SystemPrograms::su),
           Map.entry("sudo", SystemPrograms::sudo),

@@ -1,18 +1,24 @@
 package dev.swarmsim.simulator.cluster.terminal;
 
+import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.simulator.cluster.ListeningPort;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.shell.FileAccessException;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.ShellState;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** The programs that need to know their machine: sudo, su, hostname and the editors. */
+/** The programs that need to know their machine: sudo, su, ss and the editors. */
 final class SystemPrograms {
   private SystemPrograms() {}
 
@@ -53,17 +59,6 @@ final class SystemPrograms {
         call, TerminalMachine.of(call), state(call, keepsVariables, goesHome));
   }
 
-  static int hostname(ProgramCall call) {
-    var options = new ToolOptions(call.arguments(), "s,short f,fqdn i,ip-address I");
-    options.operands(0, 0);
-    String name = call.machine().name();
-    boolean address = options.has("i") || options.has("I");
-    call.print(
-        (address ? call.machine().network().resolve(name).getFirst() : name)
-            + (options.has("I") ? " \n" : "\n"));
-    return 0;
-  }
-
   /** Opens a file in the editor of the page, which imitates neither vi nor nano. */
   static CompletableFuture<Integer> edit(ProgramCall call) {
     String path = new ToolOptions(call.arguments(), "").operands(1, 1).getFirst();
@@ -78,5 +73,63 @@ final class SystemPrograms {
           saved.ifPresent(content -> call.files().write(FileChange.Kind.WRITE, path, content));
           return 0;
         });
+  }
+
+  /**
+   * Runs {@code ss} for listening TCP ports: those of the daemons, and those that Docker publishes.
+   */
+  static int sockets(ProgramCall call) {
+    ToolOptions options =
+        call.options("t,tcp u,udp l,listening a,all n,numeric p,processes H,no-header");
+    options.operands(0, 0);
+    ToolOptions.require(options.has("l") || options.has("a"), "a list of connections");
+    ToolOptions.require(options.has("t") || !options.has("u"), "UDP");
+    TerminalMachine machine = TerminalMachine.of(call);
+    var ports = new ArrayList<>(machine.cluster().listeners(machine.name()));
+    for (Container container :
+        machine
+            .cluster()
+            .containers(machine.name())
+            .map(ContainerRuntime::active)
+            .orElse(List.of())) {
+      container.hostPorts().stream()
+          .filter(port -> port.getProtocol() == PortConfig.Protocol.TCP)
+          .forEach(port ->
+              ports.add(
+                  new ListeningPort(
+                      Container.addressesOf(port).getFirst(),
+                      port.getPublishedPort(),
+                      "docker-proxy")));
+    }
+    ports.sort(Comparator.comparingInt(ListeningPort::number));
+    // Unless only TCP is asked for, a first column has the protocol.
+    String row =
+        (options.has("t") && !options.has("u") ? "%.0s" : "%-6s") + "%-6s %-6s %-6s %21s %17s %s";
+    if (!options.has("H")) {
+      call.print(
+          row.formatted(
+                  "Netid",
+                  "State",
+                  "Recv-Q",
+                  "Send-Q",
+                  "Local Address:Port",
+                  "Peer Address:Port",
+                  "Process")
+              + "\n");
+    }
+    for (ListeningPort port : ports) {
+      // Linux keeps only 15 characters of a name.
+      String process = options.has("p") ? "users:((\"%.15s\"))".formatted(port.process()) : "";
+      String peer = port.address().equals("*") ? "*:*" : "0.0.0.0:*";
+      call.print(
+          row.formatted(
+                      "tcp", "LISTEN", 0, 4096, port.address() + ":" + port.number(), peer, process)
+                  .stripTrailing()
+              + "\n");
+    }
+    call.note(
+        "ss shows only the listening TCP ports of the cluster's daemons and of docker-proxy, by"
+            + " their numbers");
+    return 0;
   }
 }

@@ -80,8 +80,9 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
     if (!Programs.hasStep(cluster().orchestrator(), words)) {
       line.usedShell();
     }
-    return Programs.find(cluster().orchestrator(), words)
-        .or(() -> system().map(own -> own.programs().get(words.getFirst())));
+    return system()
+        .map(own -> own.programs().get(words.getFirst()))
+        .or(() -> Programs.find(cluster().orchestrator(), words));
   }
 
   @Override

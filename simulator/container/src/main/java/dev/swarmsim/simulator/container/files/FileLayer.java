@@ -1,8 +1,10 @@
 package dev.swarmsim.simulator.container.files;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -10,16 +12,27 @@ import java.util.TreeMap;
 public final class FileLayer implements FileStore {
   private final TreeMap<String, StringBuilder> entries = new TreeMap<>();
 
+  /** The times of the entries that have changed, by their paths without a final slash. */
+  private final Map<String, Long> times = new HashMap<>();
+
   public FileLayer(Map<String, String> files) {
     files.forEach((path, text) -> entries.put(path, new StringBuilder(text)));
   }
 
   @Override
   public void apply(FileChange change) {
+    String path = UnixPaths.resolve("/", change.path());
+    boolean deletes = change.kind() == FileChange.Kind.DELETE;
+    if (deletes || !entries.containsKey(change.path())) {
+      times.put(UnixPaths.resolve(path, ".."), change.atNanos());
+    }
+    times.compute(path, (same, old) -> deletes ? null : change.atNanos());
     switch (change.kind()) {
       case WRITE -> entries.put(change.path(), new StringBuilder(change.text()));
       case APPEND ->
-          entries.computeIfAbsent(change.path(), path -> new StringBuilder()).append(change.text());
+          entries
+              .computeIfAbsent(change.path(), absent -> new StringBuilder())
+              .append(change.text());
       case DELETE -> entries.remove(change.path());
     }
   }
@@ -55,7 +68,18 @@ public final class FileLayer implements FileStore {
     return copy;
   }
 
+  @Override
+  public OptionalLong modifiedNanos(String path) {
+    return times.containsKey(path) ? OptionalLong.of(times.get(path)) : OptionalLong.empty();
+  }
+
+  @Override
+  public void modifiedNanos(String path, long timeNanos) {
+    times.put(path, timeNanos);
+  }
+
   void removeAll(String root) {
     paths(root).forEach(entries::remove);
+    times.keySet().removeIf(path -> UnixPaths.isIn(path, root));
   }
 }

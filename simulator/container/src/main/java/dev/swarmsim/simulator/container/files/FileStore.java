@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.container.files;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 
 /**
@@ -29,5 +30,18 @@ public interface FileStore {
   /** Like {@link #snapshot}, for entries that are written elsewhere and then removed here. */
   default SortedMap<String, String> moving(String root) {
     return snapshot(root);
+  }
+
+  /** Returns the virtual time of the last change of a file or directory, if that is known. */
+  default OptionalLong modifiedNanos(String path) {
+    return OptionalLong.empty();
+  }
+
+  /** Sets that time, as for a file that was moved. */
+  default void modifiedNanos(String path, long timeNanos) {}
+
+  /** Returns whether a real directory has no other entries than those of {@link #paths}. */
+  default boolean listsAll(String directory) {
+    return true;
   }
 }

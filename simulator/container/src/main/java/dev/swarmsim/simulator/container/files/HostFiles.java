@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -155,6 +156,18 @@ public final class HostFiles {
         SortedMap<String, String> entries = HostFiles.this.snapshot(root);
         entries.putAll(volumes.snapshot(root));
         return entries;
+      }
+
+      @Override
+      public OptionalLong modifiedNanos(String path) {
+        return remoteOf(path)
+            .map(remote -> remote.server.store().modifiedNanos(remote.onServer(path)))
+            .orElseGet(() -> files.modifiedNanos(path));
+      }
+
+      @Override
+      public void modifiedNanos(String path, long timeNanos) {
+        files.modifiedNanos(path, timeNanos);
       }
     };
   }

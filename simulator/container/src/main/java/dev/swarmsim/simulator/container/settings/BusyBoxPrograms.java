@@ -47,7 +47,7 @@ unix2dos unlink unlzma unshare unxz unzip uptime users usleep uudecode uuencode 
 vi vlock volname w wall watch watchdog wc wget which who whoami whois xargs xxd xz xzcat
 yes zcat zcip
 apk bbconfig getconf getent iconv inotifyd ldconfig ldd lzopcat rfkill scanelf unlzop
-bash curl dig exit
+curl dig exit
 """
               .strip()
               .split("\\s+", -1));

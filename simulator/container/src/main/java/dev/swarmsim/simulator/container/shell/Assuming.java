@@ -12,7 +12,6 @@ import java.util.function.Supplier;
  * Applies {@link ProgramRule} to one evaluation of a script, and remembers the first assumption.
  */
 final class Assuming {
-  private static final int NOT_FOUND = 127;
 
   /** The shell's own commands after which its variables, functions or control flow are unknown. */
   private static final Set<String> OF_THE_SHELL =
@@ -44,7 +43,7 @@ final class Assuming {
   private static final Set<String> HARMLESS = Set.of("trap", "ulimit", "umask", "wait");
 
   private final Shell shell;
-  private final ProgramRule programRule;
+  private ProgramRule programRule;
   private Optional<String> assumption = Optional.empty();
 
   /** A variable or file whose real value is unknown, and that may explain a failure. */
@@ -81,6 +80,11 @@ final class Assuming {
     return programRule;
   }
 
+  /** Continues with the rule of another machine or container. */
+  void rule(ProgramRule other) {
+    programRule = other;
+  }
+
   void note(String unknown) {
     if (programRule.role() != ProgramRule.Role.USER) {
       assumption = assumption.or(() -> Optional.of(unknown));
@@ -91,7 +95,7 @@ final class Assuming {
     doubt = doubt.or(() -> Optional.of(unknown));
   }
 
-  private boolean isProbe() {
+  boolean isProbe() {
     return programRule.role() == ProgramRule.Role.PROBE;
   }
 
@@ -125,9 +129,14 @@ final class Assuming {
     networkExplainsFailure = result.assumedServer().isEmpty() && result.step().status() != 0;
   }
 
-  /** An assumed program may have written any file. */
+  /** Returns false once a program was assumed, since that may have written any file. */
+  boolean trustsFiles() {
+    return assumption.isEmpty() && shell.assumed().isEmpty();
+  }
+
+  /** Returns whether a path that the model lacks is really absent. */
   boolean knowsMissing(String path) {
-    return assumption.isEmpty() && programRule.knowsFile().test(path);
+    return trustsFiles() && programRule.knowsFile().test(path);
   }
 
   /** Returns whether a made-up response of a server would decide what the script does. */
@@ -153,15 +162,7 @@ final class Assuming {
   ControlFlow unknown(List<String> words) {
     boolean replaces = words.getFirst().equals("exec") && words.size() > 1;
     String name = words.get(replaces ? 1 : 0);
-    if (assumption.isEmpty()
-        && !OF_THE_SHELL.contains(name)
-        && !HARMLESS.contains(name)
-        && !Builtins.known(name)
-        && isMissing(name)) {
-      shell.printError("sh: " + name + ": not found\n");
-      shell.ended(NOT_FOUND);
-      return replaces ? ControlFlow.EXIT : ControlFlow.NEXT;
-    } else if (succeeds()
+    if (succeeds()
         && name.matches("(.*/)?tail")
         && words.stream().anyMatch(word -> word.matches("-[fF]"))) {
       return shell.clock().sleep(Long.MAX_VALUE);
@@ -172,10 +173,15 @@ final class Assuming {
         : shell.clock().sleep(programRule.takesNanos());
   }
 
-  /** The script may have changed its directory or its PATH, or have written the program. */
-  private boolean isMissing(String name) {
-    if (name.matches("[^ ]*/[^ ]*")) {
-      return !shell.tree().exists(name)
+  /**
+   * Returns whether a program is known to be absent. The script may have changed its directory or
+   * its PATH, or have written the program.
+   */
+  boolean isMissing(String name) {
+    if (!trustsFiles() || OF_THE_SHELL.contains(name) || HARMLESS.contains(name)) {
+      return false;
+    } else if (name.matches("[^ ]*/[^ ]*")) {
+      return !shell.tree().isTaken(name)
           && programRule.lacksProgram().test(shell.tree().resolve(name));
     }
     return Objects.equals(
@@ -183,17 +189,23 @@ final class Assuming {
         && programRule.lacksProgram().test(name);
   }
 
-  private static String describe(String name) {
+  private String describe(String name) {
     if (HiddenValues.isHidden(name)) {
       return "a command that the import left out";
     }
     return name.contains(" ")
         ? name
-        : (Builtins.known(name) ? "this use of " : "the program ") + name;
+        : (shell.commands().has(name) ? "this use of " : "the program ") + name;
   }
 
-  /** Ends a script with success if it could not be followed, or failed for a doubtful reason. */
+  /**
+   * Ends a typed script that has met a gap. Ends one that is meant to succeed with success if it
+   * could not be followed, or failed for a doubtful reason.
+   */
   ControlFlow conclude(ControlFlow flow) {
+    if (flow == ControlFlow.UNKNOWN && shell.isTyped()) {
+      return ControlFlow.EXIT;
+    }
     boolean doubtful = doubt.isPresent() || (usedAssumption && !networkExplainsFailure);
     if (!succeeds() || (flow != ControlFlow.UNKNOWN && (shell.status() == 0 || !doubtful))) {
       return flow;

@@ -1,273 +1,260 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.container.tool.ToolOptions;
-import dev.swarmsim.simulator.time.VirtualClock;
+import dev.swarmsim.simulator.container.tool.Dialect;
 import java.math.BigDecimal;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-/**
- * The table of supported commands. They may have a standard directory prefix such as {@code /bin/}.
- */
+/** The commands that need the shell's own state, control flow or clock. */
 final class Builtins {
-  private static final Pattern SLEEP = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)([smhd]?)");
-  private static final Pattern DIRECTORY = Pattern.compile("^(/usr)?/s?bin/(?=\\w)");
+  /** A command, which gets the words after its name. */
+  interface Command {
+    ControlFlow run(Builtins builtins, List<String> words);
+  }
+
+  /** The commands that are no executables. */
+  static final Map<String, Command> OF_THE_SHELL =
+      Map.ofEntries(
+          Map.entry(".", (own, words) -> own.scripts.source(words)),
+          Map.entry(":", (own, words) -> own.shell.ended(0)),
+          Map.entry("alias", Builtins::alias),
+          Map.entry(
+              "break", (own, words) -> words.isEmpty() ? ControlFlow.BREAK : ControlFlow.UNKNOWN),
+          Map.entry("cd", Builtins::changeDirectory),
+          Map.entry("command", Builtins::command),
+          Map.entry(
+              "continue",
+              (own, words) -> words.isEmpty() ? ControlFlow.CONTINUE : ControlFlow.UNKNOWN),
+          Map.entry("eval", (own, words) -> own.scripts.evaluate(String.join(" ", words))),
+          Map.entry("exec", Builtins::exec),
+          Map.entry("exit", Builtins::exit),
+          Map.entry("export", Builtins::export),
+          Map.entry("help", Builtins::help),
+          Map.entry("read", (own, words) -> ReadCommand.run(own.shell, words)),
+          Map.entry(
+              "set",
+              (own, words) ->
+                  words.isEmpty() || words.contains("--")
+                      ? ControlFlow.UNKNOWN
+                      : own.scripts.options(words)),
+          Map.entry("source", (own, words) -> own.scripts.source(words)),
+          Map.entry("trap", Builtins::trap),
+          Map.entry("unalias", (own, words) -> own.remove(words, ShellState::unalias)),
+          Map.entry("unset", (own, words) -> own.remove(words, ShellState::unset)),
+          Map.entry("wait", (own, words) -> own.shell.clock().awaitJobs(words)));
+
+  /** The commands that can also run without a shell. */
+  static final Map<String, Command> PROGRAMS =
+      Map.ofEntries(
+          Map.entry("[", Builtins::bracket),
+          Map.entry("ash", (own, words) -> own.scripts.sh("ash", words)),
+          Map.entry("bash", (own, words) -> own.scripts.sh("bash", words)),
+          Map.entry("false", (own, words) -> own.shell.ended(1)),
+          Map.entry("sh", (own, words) -> own.scripts.sh("sh", words)),
+          Map.entry("sleep", Builtins::sleep),
+          Map.entry("test", (own, words) -> own.test("test", words)),
+          Map.entry("true", (own, words) -> own.shell.ended(0)),
+          Map.entry("which", Builtins::which));
+
+  private static final Pattern SLEEP =
+      Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?|\\.[0-9]{1,9})([smhd]?)");
+  private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
   private static final List<String> SIGTERM = List.of("TERM", "SIGTERM", "15");
   private static final List<String> END_OF_SCRIPT = List.of("EXIT", "0");
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss 'UTC' yyyy", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
-
-  /** Commands that exist as executables and can run without a shell. */
-  private static final Set<String> PROGRAMS =
-      Set.of(
-          "cat",
-          "cp",
-          "mv",
-          "seq",
-          "date",
-          "echo",
-          "env",
-          "false",
-          "hostname",
-          "ls",
-          "mkdir",
-          "id",
-          "whoami",
-          "printf",
-          "printenv",
-          "pwd",
-          "rm",
-          "sh",
-          "bash",
-          "ash",
-          "sleep",
-          "test",
-          "touch",
-          "true",
-          "[");
-
-  private static final Set<String> SHELL_BUILTINS =
-      Set.of(":", "break", "cd", "continue", "exec", "exit", "export", "read", "set", "trap");
 
   private final Shell shell;
-  private final FileCommands files;
-  private final ToolCommands tools;
   private final ScriptFiles scripts;
 
   Builtins(Shell shell) {
     this.shell = shell;
-    this.files = new FileCommands(shell);
-    this.tools = new ToolCommands(shell);
     this.scripts = new ScriptFiles(shell);
   }
 
-  /** Returns whether a name or path is a supported executable. */
-  static boolean isProgram(String word) {
-    String name = DIRECTORY.matcher(word).replaceFirst("");
-    return PROGRAMS.contains(name) || ToolCommands.has(name);
+  ScriptFiles scripts() {
+    return scripts;
   }
 
-  /** Returns whether a name is a supported executable or shell builtin. */
-  static boolean known(String word) {
-    return isProgram(word) || SHELL_BUILTINS.contains(word);
-  }
+  // ---- State
 
-  /**
-   * Runs a command.
-   *
-   * @throws IllegalArgumentException if its arguments cannot be parsed
-   */
-  ControlFlow run(List<String> words) {
-    List<String> rest = words.subList(1, words.size());
-    String name = DIRECTORY.matcher(words.getFirst()).replaceFirst("");
-    if (name.equals("wait") && shell.clock().lastJob() > 0) {
-      return shell.clock().awaitJobs(rest);
+  private ControlFlow changeDirectory(List<String> words) {
+    boolean back = words.equals(List.of("-"));
+    String path =
+        words.isEmpty() || back
+            ? shell.scope().variable(back ? "OLDPWD" : "HOME").orElse(".")
+            : words.getFirst();
+    if (path.startsWith("-")) {
+      return ControlFlow.UNKNOWN;
+    } else if (words.size() > 1 && shell.isBash()) {
+      throw new FileAccessException("bash: cd: too many arguments");
     }
-    if (shell.context().fullySimulated()) {
-      if (name.equals("tar")) {
-        return new TarCommand(shell).run(rest);
-      } else if (name.equals("mount") && rest.isEmpty()) {
-        return print(shell.context().mounts().describe());
-      }
+    try {
+      shell.tree().requireDirectory(path);
+    } catch (FileAccessException denied) {
+      shell.printError(
+          (shell.isBash() ? "bash: cd: %s: %s\n" : "sh: cd: can't cd to %s: %s\n")
+              .formatted(path, denied.reason()));
+      return shell.ended(shell.isBash() ? 1 : Shell.USAGE_ERROR);
     }
-    return switch (name) {
-      case "true", ":" -> shell.ended(0);
-      case "false" -> shell.ended(1);
-      case "break" -> ControlFlow.BREAK;
-      case "continue" -> ControlFlow.CONTINUE;
-      case "cat" -> files.cat(rest);
-      case "cd" -> files.changeDirectory(rest);
-      case "cp", "mv" -> files.copy(name, rest);
-      case "date" -> rest.isEmpty() ? print(date() + "\n") : ControlFlow.UNKNOWN;
-      case "echo" -> echo(rest);
-      case "env" -> env(rest);
-      case "printenv" -> rest.isEmpty() ? print(environment()) : printenv(rest);
-      case "exec" -> exec(rest.stream().dropWhile("exec"::equals).toList());
-      case "exit" -> exit(rest);
-      case "export" -> export(rest);
-      case "hostname" -> print(shell.context().host() + "\n");
-      case "id" -> printIfKnown(shell.context().identity().id(rest));
-      case "whoami" -> printIfKnown(shell.context().identity().whoami());
-      case "printf" ->
-          PrintfCommand.format(rest, shell.work()::counted)
-              .map(this::print)
-              .orElse(ControlFlow.UNKNOWN);
-      case "ls" -> files.ls(rest);
-      case "mkdir" -> files.mkdir(rest);
-      case "touch" -> files.touch(rest);
-      case "pwd" -> print(shell.tree().directory() + "\n");
-      case "read" -> ReadCommand.run(shell, rest);
-      case "rm" -> files.remove(rest);
-      case "seq" -> seq(rest);
-      case "set" -> set(rest);
-      case "sh", "bash", "ash" -> scripts.sh(rest);
-      case "sleep" -> {
-        shell.clock().runs(String.join(" ", words));
-        yield sleep(rest);
-      }
-      case "test" -> test(rest);
-      case "trap" -> trap(rest);
-      case "[" -> bracket(rest);
-      default ->
-          ToolCommands.has(name) ? tools.run(name, rest) : scripts.execute(words.getFirst(), rest);
-    };
-  }
-
-  private ControlFlow print(String text) {
-    shell.print(shell.work().counted(text));
+    shell.scope().set("OLDPWD", shell.tree().directory());
+    shell.scope().state().directory(shell.tree().resolve(path));
+    shell.print(back ? shell.tree().directory() + "\n" : "");
     return shell.ended(0);
   }
 
-  private ControlFlow printIfKnown(Optional<String> line) {
-    return line.map(text -> print(text + "\n")).orElse(ControlFlow.UNKNOWN);
+  private ControlFlow export(List<String> words) {
+    for (String word : words) {
+      String[] parts = word.split("=", 2);
+      if (!NAME.matcher(parts[0]).matches()) {
+        if (!shell.isBash() || word.startsWith("-")) {
+          return ControlFlow.UNKNOWN;
+        }
+        throw new FileAccessException("bash: export: `" + word + "': not a valid identifier");
+      } else if (parts.length == 2) {
+        shell.scope().set(parts[0], parts[1]);
+      }
+      shell.scope().state().export(parts[0]);
+    }
+    return words.isEmpty() ? ControlFlow.UNKNOWN : shell.ended(0);
   }
 
-  private ControlFlow echo(List<String> words) {
-    boolean open = !words.isEmpty() && words.getFirst().equals("-n");
-    String text = String.join(" ", open ? words.subList(1, words.size()) : words);
-    return print(open ? text : text + "\n");
-  }
-
-  private String date() {
-    return DATE.format(
-        VirtualClock.EPOCH.plusNanos(shell.context().startedAtNanos() + shell.nanos()));
-  }
-
-  private String environment() {
-    var text = new StringBuilder();
-    shell.scope().environment().forEach((name, value) -> text.append(name + "=" + value + "\n"));
-    return text.toString();
-  }
-
-  /** Runs a program with more variables, or prints them all. Options are not supported. */
-  private ControlFlow env(List<String> rest) {
-    List<String> command = rest.stream().dropWhile(word -> word.indexOf('=') > 0).toList();
-    if (!command.isEmpty()
-        && (shell.isOnMachine()
-            ? command.getFirst().startsWith("-")
-            : !isProgram(command.getFirst()))) {
+  private ControlFlow alias(List<String> words) {
+    if (shell.line().isEmpty()) {
       return ControlFlow.UNKNOWN;
     }
-    return shell
-        .scope()
-        .prefixed(variables -> {
-          for (String word : rest.subList(0, rest.size() - command.size())) {
-            variables.put(
-                word.substring(0, word.indexOf('=')), word.substring(word.indexOf('=') + 1));
-          }
-          if (command.isEmpty()) {
-            return print(environment());
-          }
-          return shell.isOnMachine() ? shell.run(Script.ofWords(command)) : run(command);
-        });
+    ShellState state = shell.scope().state();
+    for (String word : words.isEmpty() ? List.copyOf(state.aliases().keySet()) : words) {
+      String[] parts = word.split("=", 2);
+      if (parts.length == 2) {
+        state.alias(parts[0], parts[1]);
+      } else if (state.aliases().containsKey(word)) {
+        shell.print(
+            "alias %s='%s'\n".formatted(word, state.aliases().get(word).replace("'", "'\\''")));
+      } else {
+        throw new FileAccessException("alias: " + word, "not found");
+      }
+    }
+    return shell.ended(0);
   }
 
-  private ControlFlow printenv(List<String> rest) {
-    String value = shell.scope().environment().get(rest.getFirst());
-    if (rest.size() > 1 || value == null) {
-      // An image may set the variable.
-      return rest.size() == 1 && shell.isOnMachine() ? shell.ended(1) : ControlFlow.UNKNOWN;
+  private ControlFlow remove(List<String> names, BiConsumer<ShellState, String> removal) {
+    if (names.stream().anyMatch(name -> name.startsWith("-"))) {
+      return ControlFlow.UNKNOWN;
     }
-    return print(value + "\n");
+    names.forEach(name -> removal.accept(shell.scope().state(), name));
+    return shell.ended(0);
   }
 
-  private ControlFlow exec(List<String> rest) {
-    if (rest.isEmpty()) {
-      return shell.ended(0);
+  // ---- Other commands
+
+  private ControlFlow help(List<String> words) {
+    if (shell.line().isEmpty()) {
+      return ControlFlow.UNKNOWN;
     }
+    shell.print(
+        "This shell understands pipes, variables, $(…), redirection, here-documents, if, for and"
+            + " while.\n"
+            + "Its commands:");
+    int column = Integer.MAX_VALUE / 2;
+    for (String name : shell.commands().names()) {
+      column += name.length() + 1;
+      shell.print(column > 78 ? "\n  " + name : " " + name);
+      column = column > 78 ? name.length() + 2 : column;
+    }
+    shell.print("\n" + shell.line().get().machine().help());
+    return shell.ended(0);
+  }
+
+  private ControlFlow which(List<String> words) {
+    int status = words.isEmpty() ? 1 : 0;
+    for (String name : words) {
+      Optional<String> path =
+          shell.isOnMachine()
+              ? Optional.of("/usr/bin/" + name)
+                  .filter(any -> shell.commands().names().contains(name))
+              : scripts.find(name);
+      if (name.startsWith("-")
+          || (path.isEmpty() && !shell.isOnMachine() && !shell.assuming().isMissing(name))) {
+        return shell.commands().lacks("it is not known whether and where the image has " + name);
+      }
+      path.ifPresent(found -> shell.print(found + "\n"));
+      status = path.isEmpty() ? 1 : status;
+    }
+    return shell.ended(status);
+  }
+
+  private ControlFlow command(List<String> words) {
+    if (words.isEmpty() || words.getFirst().startsWith("-")) {
+      return words.size() == 2 && words.getFirst().equals("-v")
+          ? which(words.subList(1, 2))
+          : ControlFlow.UNKNOWN;
+    }
+    return shell.commands().run(words);
+  }
+
+  /** In the terminal itself, it would end the user's shell. */
+  private ControlFlow exec(List<String> words) {
+    if (shell.line().filter(line -> line.isInteractive() || words.isEmpty()).isPresent()) {
+      return shell.reject("exec is not supported");
+    } else if (words.isEmpty()) {
+      return shell.outputs().isRedirected() && shell.isTyped()
+          ? ControlFlow.UNKNOWN
+          : shell.ended(0);
+    }
+    // If the program is unknown, so is the whole rest of the script.
+    boolean known =
+        shell.commands().has(words.getFirst())
+            || scripts
+                .find(words.getFirst())
+                .filter(found -> !shell.tree().isOnlyListed(found))
+                .isPresent();
     return shell
         .continuation()
-        .then(run(rest), flow -> flow == ControlFlow.NEXT ? ControlFlow.EXIT : flow);
+        .then(
+            known
+                ? shell.commands().run(words)
+                : shell.assuming().observed(() -> shell.commands().run(words)),
+            flow -> flow == ControlFlow.NEXT ? ControlFlow.EXIT : flow);
   }
 
-  private ControlFlow exit(List<String> rest) {
-    if (!rest.isEmpty()) {
-      if (rest.size() > 1 || !rest.getFirst().matches("[0-9]{1,9}")) {
-        return ControlFlow.UNKNOWN;
-      }
-      var _ = shell.ended(Integer.parseInt(rest.getFirst()));
-    }
-    return ControlFlow.EXIT;
-  }
-
-  private ControlFlow export(List<String> rest) {
-    for (String word : rest) {
-      int sign = word.indexOf('=');
-      if (sign > 0) {
-        shell.scope().set(word.substring(0, sign), word.substring(sign + 1));
-      }
-      shell.scope().state().export(sign > 0 ? word.substring(0, sign) : word);
-    }
-    return shell.ended(0);
-  }
-
-  private ControlFlow set(List<String> rest) {
-    for (String word : ScriptFiles.withShortOptions(rest)) {
-      if (!word.matches("-[eux]+")) {
-        return ControlFlow.UNKNOWN;
-      }
-      if (word.contains("e")) {
-        shell.scope().set(ShellScope.Option.ERREXIT, true);
-      }
-    }
-    return shell.ended(0);
-  }
-
-  private ControlFlow seq(List<String> rest) {
-    if (!String.join(" ", rest).matches("([0-9]{1,5} )?[0-9]{1,5}")
-        || rest.getFirst().contains(" ")) {
-      ToolOptions.require(!shell.isOnMachine(), "seq without one or two numbers from 0 to 99999");
+  private ControlFlow exit(List<String> words) {
+    if (words.size() > 1 || !words.stream().allMatch(word -> word.matches("[0-9]{1,9}"))) {
       return ControlFlow.UNKNOWN;
     }
-    int first = rest.size() == 2 ? Integer.parseInt(rest.getFirst()) : 1;
-    return print(
-        IntStream.rangeClosed(first, Integer.parseInt(rest.getLast()))
-            .mapToObj(n -> n + "\n")
-            .collect(Collectors.joining()));
+    words.forEach(word -> shell.ended(Integer.parseInt(word)));
+    return shell
+        .line()
+        .filter(ShellLine::isInteractive)
+        .map(ShellLine::logOut)
+        .orElse(ControlFlow.EXIT);
   }
 
-  private ControlFlow sleep(List<String> rest) {
-    return sleepNanos(rest).map(shell.clock()::sleep).orElse(ControlFlow.UNKNOWN);
+  // ---- Time
+
+  private ControlFlow sleep(List<String> words) {
+    shell.clock().runs(("sleep " + String.join(" ", words)).strip());
+    Optional<Long> nanos = sleepNanos(words);
+    if (nanos.isPresent()) {
+      return shell.clock().sleep(nanos.get());
+    } else if (!shell.assuming().isCertain() || !String.join(" ", words).matches("([a-hj-z]+)?")) {
+      return ControlFlow.UNKNOWN;
+    }
+    boolean gnu = shell.dialect() == Dialect.GNU;
+    String error = gnu ? "sleep: invalid time interval ‘%s’\n" : "sleep: invalid number '%s'\n";
+    shell.printError(
+        words.isEmpty()
+            ? (gnu ? "sleep: missing operand\n" : "")
+            : error.formatted(words.getFirst()));
+    shell.printError(gnu || words.isEmpty() ? shell.commands().usage("sleep") : "");
+    return shell.ended(1);
   }
 
   /** Starts a job. The clock has one process, so a job may only take time. */
-  ControlFlow runInBackground(List<String> words) {
-    boolean sleeps =
-        !words.isEmpty() && DIRECTORY.matcher(words.getFirst()).replaceFirst("").equals("sleep");
-    return sleeps
-        ? sleepNanos(words.subList(1, words.size()))
-            .map(shell.clock()::startJob)
-            .orElse(ControlFlow.UNKNOWN)
-        : ControlFlow.UNKNOWN;
+  ControlFlow sleepInBackground(List<String> words) {
+    return sleepNanos(words).map(shell.clock()::startJob).orElse(ControlFlow.UNKNOWN);
   }
 
   private static Optional<Long> sleepNanos(List<String> rest) {
@@ -287,19 +274,6 @@ final class Builtins {
         : Optional.of(nanos.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
   }
 
-  /** Sets the SIGTERM handler. Handlers of other signals never run. */
-  private ControlFlow trap(List<String> rest) {
-    if (rest.size() < 2
-        || rest.subList(1, rest.size()).stream().anyMatch(END_OF_SCRIPT::contains)) {
-      return ControlFlow.UNKNOWN;
-    }
-    if (rest.subList(1, rest.size()).stream().anyMatch(SIGTERM::contains)) {
-      String action = rest.getFirst();
-      shell.trap().set(action.equals("-") ? "" : action);
-    }
-    return shell.ended(0);
-  }
-
   private static BigDecimal unit(String letter) {
     long seconds =
         switch (letter) {
@@ -311,21 +285,38 @@ final class Builtins {
     return BigDecimal.valueOf(seconds * 1_000_000_000L);
   }
 
+  /** Sets the SIGTERM handler. Handlers of other signals never run. */
+  private ControlFlow trap(List<String> rest) {
+    if (shell.line().isPresent()
+        || rest.size() < 2
+        || rest.subList(1, rest.size()).stream().anyMatch(END_OF_SCRIPT::contains)) {
+      return ControlFlow.UNKNOWN;
+    }
+    if (rest.subList(1, rest.size()).stream().anyMatch(SIGTERM::contains)) {
+      String action = rest.getFirst();
+      shell.trap().set(action.equals("-") ? "" : action);
+    }
+    return shell.ended(0);
+  }
+
+  // ---- Conditions
+
   /** If all values are known, a malformed test fails, as when a variable in it is empty. */
-  private ControlFlow test(List<String> words) {
+  private ControlFlow test(String name, List<String> words) {
     Optional<String> error =
-        ConditionalExpression.error(words).filter(message -> shell.assuming().isCertain());
+        ConditionalExpression.error(words, shell.isBash())
+            .filter(message -> shell.isTyped() || shell.assuming().isCertain());
     if (error.isPresent()) {
-      shell.printError(shell.name() + ": " + error.get() + "\n");
+      shell.printError((shell.isBash() ? "bash: " + name : "sh") + ": " + error.get() + "\n");
       return shell.ended(Shell.USAGE_ERROR);
     }
     return shell.ended(ConditionalExpression.holds(words, shell.tree()) ? 0 : 1);
   }
 
-  private ControlFlow bracket(List<String> rest) {
-    if (rest.isEmpty() || !rest.getLast().equals("]")) {
+  private ControlFlow bracket(List<String> words) {
+    if (words.isEmpty() || !words.getLast().equals("]")) {
       return ControlFlow.UNKNOWN;
     }
-    return test(rest.subList(0, rest.size() - 1));
+    return test("[", words.subList(0, words.size() - 1));
   }
 }

@@ -12,19 +12,28 @@ final class ConditionalExpression {
 
   private ConditionalExpression() {}
 
-  /** Returns BusyBox's message if a comparison lacks an operand or a number. */
-  static Optional<String> error(List<String> words) {
+  /** Returns the message of bash or BusyBox if a comparison lacks an operand or a number. */
+  static Optional<String> error(List<String> words, boolean bash) {
     if (words.size() == 2 && compares(words.getFirst())) {
-      return Optional.of(words.getLast() + ": unknown operand");
+      return Optional.of(
+          bash
+              ? words.getFirst() + ": unary operator expected"
+              : words.getLast() + ": unknown operand");
     } else if (words.size() == 2
         && compares(words.getLast())
         && !words.getFirst().matches("!|-.")) {
-      return Optional.of(words.getLast() + ": argument expected");
+      return Optional.of(
+          bash
+              ? words.getFirst() + ": unary operator expected"
+              : words.getLast() + ": argument expected");
     } else if (words.size() == 3 && OF_NUMBERS.contains(words.get(1))) {
       return Stream.of(words.getFirst(), words.getLast())
           .filter(word -> !word.strip().matches("[-+]?[0-9]+"))
           .findFirst()
-          .map(word -> (word.isEmpty() ? "" : word + ": ") + "bad number");
+          .map(word ->
+              bash
+                  ? word + ": integer expression expected"
+                  : (word.isEmpty() ? "" : word + ": ") + "bad number");
     }
     return Optional.empty();
   }
@@ -55,8 +64,8 @@ final class ConditionalExpression {
   }
 
   private static boolean one(String operator, String operand, FileTree files) {
-    if (operator.matches("-[defrs]")) {
-      files.requireKnown(operand);
+    if (operator.matches("-[defrs]") && files.guessesAbsent(operand)) {
+      return false;
     }
     return switch (operator) {
       case "-n" -> !operand.isEmpty();
@@ -64,8 +73,7 @@ final class ConditionalExpression {
       case "-e", "-r" -> files.exists(operand);
       case "-f" -> files.isFile(operand);
       case "-s" -> files.text(operand).map(text -> !text.isEmpty()).orElse(files.exists(operand));
-      case String test when test.equals("-d") && files.isKnown(operand) ->
-          files.isDirectory(operand);
+      case "-d" -> files.isDirectory(operand);
       default -> throw new IllegalArgumentException(Phrase.SHELL_TEST.with(operator));
     };
   }

@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.container.tool.ToolOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +33,7 @@ final class Expansion {
 
   /** Expands a word and passes on its fields. */
   ControlFlow expand(Word word, Consumer<List<String>> fields) {
-    List<Word> words = shell.isOnMachine() ? Braces.expand(word) : List.of(word);
+    List<Word> words = shell.isBash() ? Braces.expand(word) : List.of(word);
     return shell.continuation().repeat(0, words.size(), i -> expandOne(words.get(i), fields));
   }
 
@@ -125,17 +128,21 @@ final class Expansion {
   }
 
   private void unset(String name, String message) {
+    String usual = shell.isBash() ? "parameter null or not set" : "parameter not set or null";
     shell.printError(
-        "%s: %s: %s\n"
-            .formatted(
-                shell.name(), name, message.isEmpty() ? "parameter null or not set" : message));
-    shell.ended(1);
+        "%s: %s: %s\n".formatted(shell.name(), name, message.isEmpty() ? usual : message));
+    shell.ended(shell.isBash() ? 1 : Shell.USAGE_ERROR);
   }
 
   private ControlFlow change(Word.Variable variable, Consumer<String> result) {
     Optional<String> value = parameters.value(variable);
-    if (value.isEmpty() && shell.scope().has(ShellScope.Option.NOUNSET)) {
-      unset(variable.name(), "unbound variable");
+    // The image may set the variable, so only a typed script in a known one ends here.
+    if (value.isEmpty()
+        && shell.scope().has(ShellScope.Option.NOUNSET)
+        && (shell.isTyped() || shell.dialect() == Dialect.BUSYBOX)) {
+      ToolOptions.require(
+          shell.assuming().rule().knowsVariables(), "set -u for the variables of this image");
+      unset(variable.name(), shell.isBash() ? "unbound variable" : "parameter not set");
       return ControlFlow.EXIT;
     }
     var operands = new ArrayList<String>();
@@ -160,7 +167,7 @@ final class Expansion {
             shell
                 .scope()
                 .subshell(() -> {
-                  if (shell.isOnMachine()) {
+                  if (shell.isBash()) {
                     // Unlike BusyBox, bash does not pass set -e on to a substitution.
                     shell.scope().set(ShellScope.Option.ERREXIT, false);
                   }
@@ -169,6 +176,8 @@ final class Expansion {
     return then(
         shell.outputs().capture(text, () -> shell.assuming().observed(subshell)),
         () -> {
+          ToolOptions.require(
+              FileContent.isText(text.toString()), "a substitution whose output is no text");
           while (!text.isEmpty() && text.charAt(text.length() - 1) == '\n') {
             text.setLength(text.length() - 1);
           }

@@ -1,56 +1,69 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileStore;
+import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
  * One process's view of the files: the initial contents, its own changes, and those of other
  * processes over time. Relative paths start at the working directory.
+ *
+ * <p>A path is present, absent or unknown. A method whose result depends on an unknown one throws
+ * an {@link IllegalArgumentException}. Only the name of something new is assumed to be free.
  */
 public final class FileTree {
+  /** Whether a path exists. The real image may have one that is unknown. */
+  public enum Presence {
+    PRESENT,
+    ABSENT,
+    UNKNOWN
+  }
+
   /** Characters that one process may write, beyond twice the files that it starts with. */
   private static final long MAX_WRITTEN = 1 << 26;
 
-  /** The directories whose content depends on the image. */
-  private static final String OF_LINUX =
-      "/((bin|dev|etc|home|lib|lib64|media|mnt|opt|proc|root|run|sbin|srv|sys|usr|var)(/.*)?|tmp)?";
-
-  /** Directories that {@code ls /} shows, although the model has no file in them. */
-  private static final List<String> IN_EVERY_IMAGE =
-      List.of(
-          "/bin", "/dev", "/etc", "/home", "/lib", "/proc", "/root", "/sys", "/tmp", "/usr",
-          "/var");
+  private static final Pattern SYSTEM =
+      Pattern.compile("/(s?bin|boot|dev|etc|home|lib|lib64|opt|proc|root|run|sys|usr|var)(/.*)?");
+  private static final String NULL = "/dev/null";
 
   private final Shell shell;
-  private final ProcessContext context;
-  private FileStore files;
   private final List<FileChange> own = new ArrayList<>();
+
+  /** The paths that it has removed without having their files, which are the image's. */
+  private final Set<String> removed = new HashSet<>();
+
+  private FileStore files;
   private int taken;
   private long room;
 
   FileTree(Shell shell, ProcessContext context, FileStore files) {
     this.shell = shell;
-    this.context = context;
     this.room = MAX_WRITTEN + 2 * context.files().values().stream().mapToLong(String::length).sum();
     this.files = files;
   }
 
-  /** Continues with the files of another machine. */
+  /** Continues with the files of another machine or container. */
   void files(FileStore other) {
     files = other;
+    removed.clear();
   }
 
   /** Applies the changes of other processes up to the given time. */
   void advanceTo(long nowNanos) {
-    List<FileChange> foreign = context.changes();
+    List<FileChange> foreign = shell.context().changes();
     while (taken < foreign.size() && foreign.get(taken).atNanos() <= nowNanos) {
       apply(foreign.get(taken));
       taken++;
@@ -71,191 +84,222 @@ public final class FileTree {
     return shell.scope().state().directory();
   }
 
-  void changeDirectory(String path) {
-    shell.scope().state().directory(resolve(path));
+  // ---- Looking up
+
+  /** Looks a path up. The files of a machine throw instead of being unknown. */
+  public Presence lookUp(String path) {
+    String whole = resolve(path);
+    if (path.isEmpty() || isBehindFile(path)) {
+      return Presence.ABSENT;
+    } else if (UnixPaths.isIn(directory(), whole) || files.has(whole) || isOfImage(whole)) {
+      return Presence.PRESENT;
+    }
+    return knowsAllIn(FileTrees.parent(whole))
+            || isGone(whole)
+            || shell.assuming().knowsMissing(whole)
+        ? Presence.ABSENT
+        : Presence.UNKNOWN;
   }
 
-  /** Makes a change, or fails with a message that begins with {@code error}. */
-  private void change(FileChange.Kind kind, String path, String text, String error) {
-    if (context.mounts().isReadOnly(path)) {
-      throw new FileAccessException(error + ": Read-only file system");
-    }
-    room -= text.length();
-    if (room < 0) {
-      throw new WorkLimit.ExceededException();
-    }
-    var change = new FileChange(shell.clock().nowNanos(), kind, path, text);
-    files.apply(change);
-    if (!shell.isOnMachine()) {
-      own.add(change);
-    }
-  }
-
-  /** Writes or appends to a file. On a machine, its directory must exist. */
-  public void write(FileChange.Kind kind, String path, String text) {
-    if (path.startsWith("/dev/tcp/")) {
-      shell.assuming().note("/dev/tcp");
-    }
-    if (!path.equals("/dev/null")) {
-      if (shell.isOnMachine()) {
-        requirePlaceFor(path);
+  /** Returns whether a path uses a file as a directory. */
+  public boolean isBehindFile(String path) {
+    for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
+      if (hasFile(resolve(path.substring(0, slash)))) {
+        return true;
       }
-      change(kind, resolve(path), text, "sh: can't create " + path);
+    }
+    return false;
+  }
+
+  private ImageFiles image() {
+    return shell.context().system().imageFiles();
+  }
+
+  private boolean isOfImage(String whole) {
+    return image().has(whole) && !shell.context().mounts().isMounted(whole) && !isGone(whole);
+  }
+
+  private boolean isGone(String whole) {
+    return !whole.equals("/")
+        && (removed.contains(whole)
+            || shell.context().system().wasRemoved(whole)
+            || isGone(FileTrees.parent(whole)));
+  }
+
+  private boolean hasFile(String whole) {
+    return files.isFile(whole) || (image().isFile(whole) && isOfImage(whole));
+  }
+
+  /** Returns whether a directory has only the files that are simulated or listed for its image. */
+  private boolean knowsAllIn(String whole) {
+    // A probe looks for the files that an unknown server writes.
+    if (!shell.assuming().trustsFiles()
+        || shell.assuming().isProbe()
+        || shell.context().mounts().isMounted(whole)) {
+      return false;
+    }
+    // Outside the system, a directory with files of the user is taken for the user's own.
+    return image().listsAll(whole)
+        || (shell.isTyped()
+            && !whole.equals("/")
+            && !SYSTEM.matcher(whole).matches()
+            && files.has(whole));
+  }
+
+  public boolean exists(String path) {
+    Presence presence = lookUp(path);
+    if (presence == Presence.UNKNOWN) {
+      throw unknown(
+          path, "the image may have " + resolve(path) + ", but its files are not simulated");
+    }
+    return presence == Presence.PRESENT;
+  }
+
+  private IllegalArgumentException unknown(String path, String why) {
+    shell.assuming().note("the file " + path);
+    return new IllegalArgumentException(why);
+  }
+
+  public boolean isFile(String path) {
+    return exists(path) && hasFile(resolve(path));
+  }
+
+  public boolean isDirectory(String path) {
+    return exists(path) && !hasFile(resolve(path));
+  }
+
+  /** Returns whether a path is known only by its name, from the list of its image. */
+  boolean isOnlyListed(String path) {
+    return isOfImage(resolve(path)) && !files.has(resolve(path));
+  }
+
+  /** Returns whether a path is known to exist, as for a name that a program is about to create. */
+  public boolean isTaken(String path) {
+    return lookUp(path) == Presence.PRESENT;
+  }
+
+  /**
+   * Returns whether a test in a server or a build takes an unknown path for absent. Such a script
+   * waits for a file of its own, often in an image whose name is made up.
+   */
+  boolean guessesAbsent(String path) {
+    return !shell.isTyped()
+        && !shell.assuming().succeeds()
+        && lookUp(path) == Presence.UNKNOWN
+        && (!SYSTEM.matcher(resolve(path)).matches()
+            || shell.context().mounts().isMounted(resolve(path)));
+  }
+
+  /** Throws the error of the system if a path is absent. */
+  public void require(String path) {
+    if (!exists(path)) {
+      throw absence(path);
     }
   }
 
-  private void requirePlaceFor(String path) {
-    if (isDirectory(path)) {
-      throw new FileAccessException(path + ": Is a directory");
-    } else if (path.isEmpty() || path.endsWith("/") || !isDirectory(path + "/..")) {
-      throw new FileAccessException(path + ": No such file or directory");
+  private FileAccessException absence(String path) {
+    return new FileAccessException(
+        path,
+        isBehindFile(path)
+            ? FileAccessException.NOT_A_DIRECTORY
+            : FileAccessException.NO_SUCH_FILE);
+  }
+
+  /** Throws unless a path is a directory. Only a typed command doubts an unknown one. */
+  public void requireDirectory(String path) {
+    if (shell.isTyped() || lookUp(path) != Presence.UNKNOWN) {
+      require(path);
+      if (isFile(path)) {
+        throw new FileAccessException(path, FileAccessException.NOT_A_DIRECTORY);
+      }
     }
   }
 
-  /** Returns the text of a file that is redirected to standard input. */
-  String input(String path) {
-    if (path.equals("/dev/null")) {
+  /** Throws unless the directory in which a path would be created exists. */
+  public void requireParent(String path) {
+    if (path.isEmpty() || isBehindFile(path)) {
+      throw absence(path);
+    }
+    // A program that was not run may have created it.
+    String parent = FileTrees.parent(resolve(path));
+    if (shell.isTyped() || shell.assuming().trustsFiles()) {
+      requireDirectory(parent);
+    }
+  }
+
+  // ---- Reading
+
+  /** Returns the content of a file; empty if the path is absent or a directory. */
+  public Optional<String> text(String path) {
+    if (!isFile(path)) {
+      return Optional.empty();
+    }
+    String whole = resolve(path);
+    String text =
+        files
+            .text(whole)
+            .orElseThrow(() ->
+                unknown(path, "the content of the image's file " + whole + " is not simulated"));
+    shell.assuming().readFile(whole, text);
+    return Optional.of(text);
+  }
+
+  /** Returns the size of a file; empty for a directory. */
+  public OptionalLong sizeBytes(String path) {
+    if (!isFile(path)) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(
+        files
+            .text(resolve(path))
+            .map(FileContent::sizeBytes)
+            .orElseThrow(() ->
+                unknown(path, "the size of the image's file " + resolve(path) + " is not known")));
+  }
+
+  /** Returns the content of a file, or throws the error of the system. */
+  String read(String path) {
+    if (path.equals(NULL)) {
       return "";
-    } else if (path.startsWith("/dev/") || !isKnown(path)) {
-      throw new IllegalArgumentException("input from " + path + " is not supported");
+    } else if (path.startsWith("/dev/")
+        && !path.startsWith("/dev/shm/")
+        && (shell.isOnMachine() || !files.isFile(path))) {
+      throw unknown(path, "input from " + path + " is not supported");
     }
+    require(path);
     return shell
         .work()
         .counted(
             text(path)
-                .orElseThrow(() ->
-                    new FileAccessException(
-                        "%s: %s: No such file or directory".formatted(shell.name(), path))));
-  }
-
-  /** Creates or truncates a file, and returns the function that appends to it. */
-  Consumer<String> open(FileChange.Kind kind, String name) {
-    String path = resolve(name);
-    if (path.equals("/dev/null")) {
-      return text -> {};
-    } else if (kind == FileChange.Kind.WRITE
-        || !isFile(path)
-        || context.mounts().isReadOnly(path)) {
-      write(kind, name, "");
-    }
-    return text -> write(FileChange.Kind.APPEND, path, text);
-  }
-
-  /** Copies or moves a file or directory tree. An existing directory as target receives it. */
-  void copy(String source, String target, boolean move) {
-    String from = resolve(source);
-    boolean into = (isDirectory(target) || target.endsWith("/")) && !("/" + source).endsWith("/.");
-    String to = resolve(into ? target + from.substring(from.lastIndexOf('/')) : target);
-    String error = (move ? "mv" : "cp") + ": can't create '" + target + "'";
-    if (UnixPaths.asDirectory(to).startsWith(UnixPaths.asDirectory(from))) {
-      throw new FileAccessException(error + ": Invalid argument");
-    }
-    files
-        .snapshot(from)
-        .forEach((path, text) ->
-            change(
-                FileChange.Kind.WRITE,
-                shell.work().counted(to + path.substring(from.length())).replace("//", "/"),
-                move ? text : shell.work().counted(text),
-                error));
-    if (move) {
-      remove(source);
-    }
-  }
-
-  void touch(String path) {
-    if (!isDirectory(path)) {
-      change(FileChange.Kind.APPEND, resolve(path), "", "touch: " + path);
-    }
-  }
-
-  public void makeDirectory(String path) {
-    if (!exists(path)) {
-      change(
-          FileChange.Kind.WRITE,
-          UnixPaths.asDirectory(resolve(path)),
-          "",
-          "mkdir: can't create directory '" + path + "'");
-    }
-  }
-
-  /** Removes a file or directory tree, except for mount points. */
-  public void remove(String path) {
-    for (String entry : files.paths(resolve(path))) {
-      if (!context.mounts().isMountPoint(entry)) {
-        change(FileChange.Kind.DELETE, entry, "", "rm: can't remove '" + path + "'");
-      }
-    }
-  }
-
-  public Optional<String> text(String path) {
-    Optional<String> text = files.text(resolve(path));
-    text.ifPresent(content -> shell.assuming().readFile(resolve(path), content));
-    return text;
-  }
-
-  public boolean exists(String path) {
-    return !path.isEmpty() && (resolve(path).equals(directory()) || wasCreated(path));
-  }
-
-  public boolean isFile(String path) {
-    return files.isFile(resolve(path));
-  }
-
-  public boolean isDirectory(String path) {
-    return exists(path) && !isFile(path);
-  }
-
-  /**
-   * Returns whether the model decides if a path exists, rather than the image, which is unknown.
-   */
-  boolean isKnown(String path) {
-    if (shell.assuming().succeeds()) {
-      boolean known = exists(path) || shell.assuming().knowsMissing(resolve(path));
-      if (!known) {
-        shell.assuming().note("the file " + path);
-      }
-      return known;
-    }
-    return context.fullySimulated() || exists(path) || context.mounts().isMounted(resolve(path));
-  }
-
-  /** Stops a script that tests a file which its image or an assumed program may have. */
-  void requireKnown(String path) {
-    if (shell.assuming().succeeds() && !isKnown(path)) {
-      throw new IllegalArgumentException(path);
-    }
-  }
-
-  /** Returns whether a path has an entry of its own or content. */
-  boolean wasCreated(String path) {
-    return files.has(resolve(path));
-  }
-
-  /** Returns whether the parent of a path is missing, and neither image nor host may have it. */
-  boolean lacksParent(String path) {
-    String parent = UnixPaths.resolve(resolve(path), "..");
-    boolean decided =
-        context.mounts().isMounted(parent)
-            ? context.mounts().startsEmpty(parent)
-            : context.fullySimulated()
-                && !parent.matches(OF_LINUX)
-                && !(context.directory() + "/").startsWith(parent + "/");
-    return decided && !isDirectory(parent);
-  }
-
-  /** Returns the sorted names in a directory, without hidden ones. */
-  List<String> list(String path) {
-    return names(path).stream().filter(name -> !name.startsWith(".")).toList();
+                .orElseThrow(
+                    () -> new FileAccessException(path, FileAccessException.IS_A_DIRECTORY)));
   }
 
   /** Returns the sorted names in a directory. */
   public List<String> names(String path) {
+    if (!isComplete(path)) {
+      throw unknown(path, "only some files of " + resolve(path) + " are simulated");
+    }
+    return knownNames(path);
+  }
+
+  /** Returns whether {@link #knownNames} are all names in a directory. */
+  public boolean isComplete(String path) {
+    String whole = resolve(path);
+    return shell.isOnMachine()
+        ? files.listsAll(whole)
+        : knowsAllIn(whole)
+            || isGone(whole)
+            || shell.assuming().knowsMissing(UnixPaths.asDirectory(whole) + "*");
+  }
+
+  /** Returns the sorted names in a directory that are simulated, or listed for its image. */
+  public List<String> knownNames(String path) {
     String prefix = UnixPaths.asDirectory(resolve(path));
-    boolean ofImage = prefix.equals("/") && !shell.assuming().rule().knowsFile().test("/bin");
-    List<String> entries = files.paths(prefix);
+    var entries = new ArrayList<>(files.paths(prefix));
+    image().paths(prefix).stream().filter(entry -> isOfImage(resolve(entry))).forEach(entries::add);
     shell.work().countEntries(entries.size());
-    return Stream.concat(entries.stream(), ofImage ? IN_EVERY_IMAGE.stream() : Stream.empty())
+    return entries.stream()
         .map(entry -> entry.substring(prefix.length()).split("/", 2)[0])
         .filter(name -> !name.isEmpty())
         .distinct()
@@ -263,22 +307,140 @@ public final class FileTree {
         .toList();
   }
 
+  /** Returns the names against which a pattern is matched. */
+  List<String> namesForPattern(String directory, String pattern) {
+    String path = directory.isEmpty() ? "." : directory;
+    if (shell.isTyped() && !isDirectory(path)) {
+      return List.of();
+    } else if (isComplete(path)) {
+      return knownNames(path);
+    } else if (!shell.isTyped()) {
+      shell.assuming().doubt("the files in " + path);
+      return knownNames(path);
+    }
+    // On a machine, a pattern such as etcd* names what is simulated, or else its use is refused.
+    return shell.isOnMachine() && !pattern.startsWith("*") ? knownNames(path) : names(path);
+  }
+
+  /** Like {@link #knownNames}, and reports it if the real directory has more. */
+  public List<String> namesInPart(String path) {
+    if (!isComplete(path)) {
+      shell.showsPart(
+          "only some files of %s are simulated, so the real directory has more"
+              .formatted(resolve(path)));
+    }
+    return knownNames(path);
+  }
+
   /** Returns the entries at or below a path, by their absolute paths; see {@link FileStore}. */
   public SortedMap<String, String> snapshot(String path) {
-    SortedMap<String, String> entries = files.snapshot(resolve(path));
-    entries.forEach((entry, text) -> shell.work().counted(entry + text));
-    return entries;
+    return counted(path, files.snapshot(resolve(path)));
   }
 
   /** Like {@link #snapshot(String)}, for entries that are about to be moved. */
   public SortedMap<String, String> moving(String path) {
-    SortedMap<String, String> entries = files.moving(resolve(path));
+    return counted(path, files.moving(resolve(path)));
+  }
+
+  private SortedMap<String, String> counted(String path, SortedMap<String, String> entries) {
+    String whole = resolve(path);
+    boolean ofImage =
+        image().paths(whole).stream()
+            .anyMatch(entry -> isOnlyListed(entry) && !entry.equals(whole + "/"));
+    if (ofImage || (!shell.isOnMachine() && !hasFile(whole) && !isComplete(path))) {
+      throw unknown(path, whole + " has content of the image, which is not simulated");
+    }
     entries.forEach((entry, text) -> shell.work().counted(entry + text));
     return entries;
   }
 
   Map<String, String> snapshot() {
     return files.snapshot("/");
+  }
+
+  /** Returns the virtual time of the last change of a file or directory. */
+  public long modifiedNanos(String path) {
+    String whole = resolve(path);
+    return files
+        .modifiedNanos(whole)
+        .orElseGet(() -> shell.context().system().modifiedNanos(whole));
+  }
+
+  // ---- Changing
+
+  /** Sets the time of a file or directory. */
+  public void modifiedNanos(String path, long timeNanos) {
+    files.modifiedNanos(resolve(path), timeNanos);
+  }
+
+  private void change(FileChange.Kind kind, String path, String text) {
+    if (shell.context().mounts().isReadOnly(path)) {
+      throw new FileAccessException(path, "Read-only file system");
+    }
+    room -= text.length();
+    if (room < 0) {
+      throw new WorkLimit.ExceededException();
+    }
+    var change = new FileChange(shell.clock().nowNanos(), kind, path, text);
+    files.apply(change);
+    if (shell.line().isEmpty()) {
+      own.add(change);
+    }
+  }
+
+  /** Writes or appends to a file, whose directory must exist. */
+  public void write(FileChange.Kind kind, String path, String text) {
+    if (path.equals(NULL)) {
+      return;
+    } else if (path.startsWith("/dev/tcp/")) {
+      shell.assuming().note("/dev/tcp");
+    }
+    requireParent(path);
+    if (path.endsWith("/") || (isTaken(path) && isDirectory(path))) {
+      throw new FileAccessException(path, FileAccessException.IS_A_DIRECTORY);
+    } else if (kind == FileChange.Kind.APPEND && shell.isTyped() && isOnlyListed(path)) {
+      throw unknown(path, "the content of the image's file " + resolve(path) + " is not simulated");
+    }
+    change(kind, resolve(path), text);
+  }
+
+  /** Creates or truncates a file, and returns the function that appends to it. */
+  Consumer<String> open(FileChange.Kind kind, String name) {
+    String path = resolve(name);
+    if (path.equals(NULL)) {
+      return text -> {};
+    } else if (kind == FileChange.Kind.WRITE
+        || !isTaken(name)
+        || !files.isFile(path)
+        || shell.context().mounts().isReadOnly(path)) {
+      write(kind, name, "");
+    }
+    return text -> change(FileChange.Kind.APPEND, path, text);
+  }
+
+  public void makeDirectory(String path) {
+    if (!isTaken(path)) {
+      change(FileChange.Kind.WRITE, UnixPaths.asDirectory(resolve(path)), "");
+    }
+  }
+
+  /** Removes a file or directory tree, except for mount points. */
+  public void remove(String path) {
+    String whole = resolve(path);
+    List<String> entries = files.paths(whole);
+    if (isOfImage(whole) || (entries.isEmpty() && lookUp(path) == Presence.UNKNOWN)) {
+      change(FileChange.Kind.DELETE, whole, "");
+      removed.add(whole);
+    }
+    for (String entry : entries) {
+      if (!shell.context().mounts().isMountPoint(entry)) {
+        change(FileChange.Kind.DELETE, entry, "");
+      }
+    }
+    // A directory without an entry of its own would vanish with its last file.
+    if (!entries.isEmpty() && !shell.isOnMachine()) {
+      makeDirectory(FileTrees.parent(whole));
+    }
   }
 
   /** Returns this process's changes, oldest first. */

@@ -28,16 +28,14 @@ public record Identity(String user, List<String> groups) {
   }
 
   /** Returns what {@code whoami} prints, if it is known. */
-  Optional<String> whoami() {
+  public Optional<String> whoami() {
     return name().matches("|0")
         ? Optional.of("root")
         : Optional.of(name()).filter(name -> !isNumber(name));
   }
 
-  /**
-   * Returns what {@code id} prints with one of {@code -u}, {@code -un}, {@code -g} and {@code -G}.
-   */
-  Optional<String> id(List<String> options) {
+  /** Returns what {@code id} prints with some options, if that is known. */
+  public Optional<String> id(List<String> options) {
     String[] parts = user.split(":", -1);
     Optional<String> group =
         parts.length > 1 && !parts[1].isEmpty()
@@ -45,7 +43,9 @@ public record Identity(String user, List<String> groups) {
             : number(name()).filter("0"::equals);
     return switch (String.join(" ", options)) {
       case "-u" -> number(name());
-      case "-un" -> whoami();
+      case "-un", "-nu", "-u -n" -> whoami();
+      case "-gn", "-ng", "-g -n" -> group.filter("0"::equals).map(zero -> "root");
+      case "" -> Optional.of("uid=0(root) gid=0(root) groups=0(root)").filter(all -> equals(ROOT));
       case "-g" -> group;
       case "-G" ->
           group

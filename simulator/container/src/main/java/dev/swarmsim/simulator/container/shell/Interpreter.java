@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.container.shell;
 import dev.swarmsim.simulator.wording.Phrase;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -11,14 +10,13 @@ import java.util.function.Supplier;
 
 /** Executes the lists, loops and conditionals of a script. */
 final class Interpreter {
-  private static final int NOT_FOUND = 127;
+
   private static final int MAX_NESTING = 100;
 
   private final Shell shell;
   private final Continuation continuation;
   private final Expansion expansion;
-  private final Builtins builtins;
-  private final Optional<MachineCommands> machineCommands;
+
   private int pipes;
   private int nesting;
 
@@ -29,8 +27,6 @@ final class Interpreter {
     this.shell = shell;
     this.continuation = shell.continuation();
     this.expansion = expansion;
-    this.builtins = new Builtins(shell);
-    this.machineCommands = shell.line().map(line -> new MachineCommands(shell, line, builtins));
   }
 
   boolean writesToPipe() {
@@ -104,7 +100,7 @@ final class Interpreter {
 
   private ControlFlow nested(ShellCommand command) {
     if (nesting == MAX_NESTING) {
-      return shell.reject(Phrase.SHELL_DEPTH.with(), Shell.USAGE_ERROR);
+      return shell.reject(Phrase.SHELL_DEPTH.with());
     }
     nesting++;
     return continuation.then(
@@ -128,17 +124,16 @@ final class Interpreter {
           continuation.ifNext(run(job), () -> shell.ended(0));
       case ShellCommand.Background(var job) ->
           continuation.then(
-              job instanceof ShellCommand.Simple simple && !shell.isOnMachine()
-                  ? shell.guarded(() -> expanded(simple.words(), builtins::runInBackground))
+              job instanceof ShellCommand.Simple simple && shell.line().isEmpty()
+                  ? shell.guarded(() -> expanded(simple.words(), shell.commands()::runInBackground))
                   : ControlFlow.UNKNOWN,
               flow ->
                   flow == ControlFlow.UNKNOWN
                       ? shell.reject(
-                          shell.isOnMachine()
+                          shell.line().isPresent()
                               ? "jobs in the background (&) are not supported; omit the &, and type"
                                   + " the next line while this one runs"
-                              : "swarmsim runs only sleep in the background",
-                          Shell.USAGE_ERROR)
+                              : "swarmsim runs only sleep in the background")
                       : flow);
       case ShellCommand.Loop loop -> loop(loop);
       case ShellCommand.Each each -> each(each);
@@ -170,7 +165,9 @@ final class Interpreter {
         flow -> {
           pipes--;
           // After Ctrl-C, a real reader would already have printed what it had received.
-          boolean interrupted = flow == ControlFlow.INTERRUPTED && shell.isOnMachine();
+          boolean interrupted =
+              flow == ControlFlow.INTERRUPTED
+                  && (shell.line().isPresent() || shell.clock().hasDeadline());
           if ((flow != ControlFlow.NEXT && !interrupted) || shell.assumed().size() > assumed) {
             return flow;
           }
@@ -216,9 +213,7 @@ final class Interpreter {
             .getFirst()
             .parts()
             .equals(List.of(new Word.Literal(words.getFirst(), false)));
-    return machineCommands.isPresent() && typed
-        ? machineCommands.get().runTyped(words)
-        : execute(words);
+    return typed ? shell.commands().runTyped(words) : shell.commands().run(words);
   }
 
   private ControlFlow assign(
@@ -260,29 +255,6 @@ final class Interpreter {
         && before.getFirst().equals("export")
         && word.parts().getFirst() instanceof Word.Literal literal
         && literal.text().matches("(?s)\\w+=.*");
-  }
-
-  /** Runs a command whose words are expanded. */
-  ControlFlow execute(List<String> words) {
-    if (machineCommands.isPresent()) {
-      return machineCommands.get().run(words);
-    }
-    ControlFlow flow = builtins.run(words);
-    if (!shell.isBuild() && !shell.context().fullySimulated()) {
-      // Also after a suspension, so that a resumed script decides as one that is evaluated again.
-      return continuation.then(
-          flow, end -> end == ControlFlow.UNKNOWN ? shell.assuming().unknown(words) : end);
-    }
-    return flow == ControlFlow.UNKNOWN ? unknown(words) : flow;
-  }
-
-  private ControlFlow unknown(List<String> words) {
-    if (shell.assume(words.getFirst())) {
-      return shell.ended(0);
-    }
-    return Builtins.known(words.getFirst())
-        ? shell.reject(Phrase.SHELL_ARGUMENTS.with(words.getFirst()), Shell.USAGE_ERROR)
-        : shell.reject(words.getFirst() + ": not found", NOT_FOUND);
   }
 
   private boolean succeeded(Script condition) {

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.container.shell;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
 
-/** A program of a machine. */
+/** A program of a machine or a container. In a container, it must take no time. */
 @FunctionalInterface
 public interface MachineProgram {
   /**

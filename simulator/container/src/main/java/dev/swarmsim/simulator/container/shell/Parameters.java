@@ -46,9 +46,7 @@ final class Parameters {
       case "1", "2", "3", "4", "5", "6", "7", "8", "9" ->
           arguments.stream().skip(Long.parseLong(name) - 1).findFirst();
       default -> {
-        if (shell.isOnMachine()
-            && shell.scope().variable(name).isEmpty()
-            && name.matches(OF_BASH)) {
+        if (shell.isTyped() && shell.scope().variable(name).isEmpty() && name.matches(OF_BASH)) {
           yield Optional.of(ofBash(name));
         }
         shell.assuming().readVariable(name, selects(variable.operator()));
@@ -59,7 +57,7 @@ final class Parameters {
 
   /** Returns the value of a name without a dollar sign. */
   Optional<String> inArithmetic(String name) {
-    return shell.isOnMachine()
+    return shell.isTyped()
         ? value(new Word.Variable(name, "", List.of(), true))
         : shell.scope().variable(name);
   }

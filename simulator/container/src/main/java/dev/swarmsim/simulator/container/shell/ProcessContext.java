@@ -14,8 +14,6 @@ import java.util.Map;
  * @param startedAtNanos virtual time of the start
  * @param changes file changes by other processes since then, as far as known, oldest first
  * @param input standard input
- * @param fullySimulated whether only the supported commands exist, so that any other is "not
- *     found". If false, as for most main processes, an unsupported command runs forever
  * @param mounts the mounts of the container
  * @param directory the absolute working directory
  * @param pid the process ID in the container
@@ -28,11 +26,11 @@ public record ProcessContext(
     long startedAtNanos,
     List<FileChange> changes,
     StandardInput input,
-    boolean fullySimulated,
     MountTable mounts,
     String directory,
     int pid,
-    Identity identity) {
+    Identity identity,
+    SystemView system) {
 
   public ProcessContext {
     variables = Map.copyOf(variables);
@@ -40,45 +38,20 @@ public record ProcessContext(
     changes = List.copyOf(changes);
   }
 
-  /** Creates the context of a process of root. */
+  /** Creates the context of a main process of root, without input or concurrent file changes. */
   public ProcessContext(
-      String host,
-      Map<String, String> variables,
-      Map<String, String> files,
-      long startedAtNanos,
-      List<FileChange> changes,
-      StandardInput input,
-      boolean fullySimulated,
-      MountTable mounts,
-      String directory,
-      int pid) {
+      String host, Map<String, String> variables, Map<String, String> files, SystemView system) {
     this(
         host,
         variables,
         files,
-        startedAtNanos,
-        changes,
-        input,
-        fullySimulated,
-        mounts,
-        directory,
-        pid,
-        Identity.ROOT);
-  }
-
-  /** Creates the context of a main process without input or concurrent file changes. */
-  public ProcessContext(
-      String host, Map<String, String> variables, Map<String, String> files, long startedAtNanos) {
-    this(
-        host,
-        variables,
-        files,
-        startedAtNanos,
+        0,
         List.of(),
         StandardInput.NONE,
-        false,
         MountTable.NONE,
         "/",
-        1);
+        1,
+        Identity.ROOT,
+        system);
   }
 }

@@ -1,7 +1,11 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.container.tool.RealOptions;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,21 +27,37 @@ public final class ProgramCall {
   private static final long SILENT_PIPE_NANOS = 5_000_000_000L;
 
   private final Shell shell;
-  private final ShellLine line;
+
   private final List<String> words;
   private final CompletableFuture<Integer> ended = new CompletableFuture<>();
   private Runnable interrupt = () -> {};
   private boolean hasPrinted;
+  private Optional<Launch> launch = Optional.empty();
 
-  private ProgramCall(Shell shell, ShellLine line, List<String> words) {
+  /** The characters that it has written, less those that an earlier attempt has shown. */
+  private long written;
+
+  /** Stops a program until the input of its container has ended. It then starts again. */
+  private static final class InputPendingException extends RuntimeException {
+    InputPendingException() {
+      super(null, null, false, false);
+    }
+  }
+
+  private ProgramCall(Shell shell, List<String> words) {
     this.shell = shell;
-    this.line = line;
     this.words = words;
   }
 
   /** Runs a program as the current command of a shell. */
-  static ControlFlow run(MachineProgram program, Shell shell, ShellLine line, List<String> words) {
-    var call = new ProgramCall(shell, line, words);
+  static ControlFlow run(MachineProgram program, Shell shell, List<String> words) {
+    return run(program, shell, words, 0);
+  }
+
+  private static ControlFlow run(
+      MachineProgram program, Shell shell, List<String> words, long shown) {
+    var call = new ProgramCall(shell, words);
+    call.written = -shown;
     var _ =
         CompletableFuture.completedFuture(call)
             .thenCompose(program::start)
@@ -48,7 +68,9 @@ public final class ProgramCall {
                 call.ended.completeExceptionally(failure);
               }
             });
-    return shell.continuation().ifNext(line.await(call.ended, call::stop), call::finish);
+    ControlFlow waited =
+        call.ended.isDone() ? ControlFlow.NEXT : call.line().await(call.ended, call::stop);
+    return shell.continuation().ifNext(waited, () -> call.finish(program));
   }
 
   private void stop() {
@@ -56,17 +78,21 @@ public final class ProgramCall {
     ended.complete(ShellLine.INTERRUPTED);
   }
 
-  private ControlFlow finish() {
+  private ControlFlow finish(MachineProgram program) {
     Throwable failure = ended.handle((code, thrown) -> thrown).join();
     while (failure instanceof CompletionException && failure.getCause() != null) {
       failure = failure.getCause();
     }
     return switch (failure) {
-      case null -> shell.ended(ended.join());
+      case null -> launch.isPresent() ? launch.get().run(shell) : shell.ended(ended.join());
+      case InputPendingException pending ->
+          shell
+              .stdin()
+              .all(text -> shell.stdin().piped(text, () -> run(program, shell, words, written)));
       case ShellLine.RefusedException refused -> ControlFlow.UNKNOWN;
       case WorkLimit.ExceededException exceeded -> throw exceeded;
       case IllegalArgumentException unsupported ->
-          line.refuse(name() + ": " + unsupported.getMessage());
+          shell.commands().unsupported(name(), unsupported);
       case FileAccessException denied ->
           shell.fail(new FileAccessException(name() + ": " + denied.getMessage()));
       case Throwable bug -> throw new IllegalStateException(bug);
@@ -81,8 +107,111 @@ public final class ProgramCall {
     return words.subList(1, words.size());
   }
 
+  private ShellLine line() {
+    return shell
+        .line()
+        .orElseThrow(() -> new IllegalArgumentException("it is simulated only in the terminal"));
+  }
+
+  /** Returns the machine of the terminal. A process of a container has none, and is stopped. */
   public ShellMachine machine() {
-    return line.machine();
+    return line().machine();
+  }
+
+  /** Returns whether it runs on a machine itself, and not in a container. */
+  public boolean isOnMachine() {
+    return shell.isOnMachine();
+  }
+
+  /** Returns whether a user reads its output, which {@link #note} needs. */
+  public boolean isTyped() {
+    return shell.isTyped();
+  }
+
+  /** Returns its host name, user, mounts and system. */
+  public ProcessContext context() {
+    return shell.context();
+  }
+
+  public long nowNanos() {
+    return shell.clock().nowNanos();
+  }
+
+  public boolean isGnu() {
+    return shell.dialect() == Dialect.GNU;
+  }
+
+  /** Returns whether it is a command of bash, as {@code echo} and {@code printf} are. */
+  public boolean isInBash() {
+    return shell.isBash();
+  }
+
+  /** Returns whether a shell has started it, and not the daemon. */
+  public boolean isInShell() {
+    return shell.scope().isSubshell() || shell.line().isPresent();
+  }
+
+  /** Returns whether a variable that is not set is not set by the real image either. */
+  public boolean knowsVariables() {
+    return shell.assuming().rule().knowsVariables();
+  }
+
+  /** Returns one of two wordings, by the maker of the system's utilities. */
+  public String wording(String gnu, String busyBox) {
+    return isGnu() ? gnu : busyBox;
+  }
+
+  /** Parses its arguments; see {@link ToolOptions}. */
+  public ToolOptions options(String table) {
+    return options(arguments(), table, false);
+  }
+
+  /** Parses words. An option of the table is rejected if the real program does not have it. */
+  public ToolOptions options(List<String> arguments, String table, boolean endsAtOperand) {
+    return new ToolOptions(
+        arguments,
+        table,
+        endsAtOperand,
+        option -> {
+          if (RealOptions.rejection(name(), shell.dialect(), option).isPresent()) {
+            throw UnsupportedArgumentsException.ofOption(option);
+          }
+        });
+  }
+
+  /** Returns an empty text whose growth counts towards the limit of the line. */
+  public ChargedText newText() {
+    return new ChargedText(shell.work());
+  }
+
+  /** Splits a text into lines without their line feeds. */
+  public List<String> lines(String text) {
+    List<String> lines = split(requireText(text), '\n');
+    return lines.getLast().isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
+  }
+
+  /** Splits a text. Each piece counts towards the limit of the line. */
+  public List<String> split(String text, char separator) {
+    shell.work().countPieces(text.chars().filter(next -> next == separator).count());
+    var pieces = new ArrayList<String>();
+    int from = 0;
+    for (int at = text.indexOf(separator); at >= 0; at = text.indexOf(separator, from)) {
+      pieces.add(text.substring(from, at));
+      from = at + 1;
+    }
+    pieces.add(text.substring(from));
+    return pieces;
+  }
+
+  /** Returns whether its standard input is a file, whose size is known in advance. */
+  public boolean readsFile() {
+    return shell.stdin().pipe().filter(StdinReader.Pipe::isFile).isPresent();
+  }
+
+  /** Lets the shell run other commands when the program has returned. They give the exit code. */
+  public int then(Launch commands) {
+    launch = Optional.of(commands);
+    return 0;
   }
 
   public FileTree files() {
@@ -91,7 +220,7 @@ public final class ProgramCall {
 
   /** Returns the files of another machine, from the directory of a shell there. */
   public FileTree filesOf(ShellMachine other, ShellState state) {
-    return line.filesOf(other, state);
+    return line().filesOf(other, state);
   }
 
   /** Returns the exported variables. */
@@ -106,24 +235,26 @@ public final class ProgramCall {
 
   /** Returns whether its standard output goes to a file or a pipe. */
   public boolean isRedirected() {
-    return line.isRedirected();
+    return shell.line().map(ShellLine::isRedirected).orElseGet(shell.outputs()::isRedirected);
   }
 
   /** Reads the rest of standard input. The terminal cannot be read. */
   public String input() {
+    if (!hasInput() && shell.line().isEmpty()) {
+      throw new InputPendingException();
+    }
     return shell.stdin().pipe().orElseThrow(() -> new IllegalArgumentException(NO_INPUT)).rest();
   }
 
   /** Returns the content of a file; {@code -} is standard input. */
   public String read(String path) {
-    if (path.equals("-") || path.equals("/dev/null")) {
-      return path.equals("-") ? input() : "";
-    }
-    String error = files().isDirectory(path) ? "Is a directory" : "No such file or directory";
-    return shell
-        .work()
-        .counted(
-            files().text(path).orElseThrow(() -> new FileAccessException(path + ": " + error)));
+    // GNU's grep and cat reject this, and most others lose the file or never end.
+    ToolOptions.require(
+        !shell.isTyped()
+            || path.equals("/dev/null")
+            || !shell.outputs().writesTo(files().resolve(path)),
+        "a file that is both input and output");
+    return path.equals("-") ? input() : files().read(path);
   }
 
   /** Returns a content, or refuses it if it is binary. */
@@ -135,7 +266,7 @@ public final class ProgramCall {
   public void print(String text) {
     if (text.isEmpty()) {
       return;
-    } else if (!hasPrinted && shell.writesToPipe()) {
+    } else if (!hasPrinted && shell.writesToPipe() && shell.line().isPresent()) {
       machine().after(SILENT_PIPE_NANOS, this::explainSilence);
     }
     hasPrinted = true;
@@ -144,7 +275,7 @@ public final class ProgramCall {
 
   private void explainSilence() {
     if (!ended.isDone()) {
-      line.note("the right side of the pipe starts when " + name() + " has ended, or at Ctrl-C");
+      note("the right side of the pipe starts when " + name() + " has ended, or at Ctrl-C");
     }
   }
 
@@ -158,10 +289,18 @@ public final class ProgramCall {
       return;
     }
     try {
-      shell.outputs().print(shell.work().counted(text), error);
+      written += text.length();
+      shell
+          .outputs()
+          .print(
+              shell
+                  .work()
+                  .counted(text)
+                  .substring(Math.clamp(text.length() - written, 0, text.length())),
+              error);
     } catch (FileAccessException | IllegalArgumentException | WorkLimit.ExceededException full) {
       ended.completeExceptionally(full);
-      machine().after(0, () -> interrupt.run());
+      shell.line().ifPresent(line -> line.machine().after(0, () -> interrupt.run()));
     }
   }
 
@@ -171,14 +310,23 @@ public final class ProgramCall {
     return 1;
   }
 
-  /** Shows a sentence of swarmsim itself, which no redirection hides. */
+  /** Prints an error in the arguments, and returns the exit code 1. BusyBox has only its help. */
+  public int misused(String gnuMessage) {
+    printError((isGnu() ? name() + ": " + gnuMessage + "\n" : "") + shell.commands().usage(name()));
+    return 1;
+  }
+
+  /**
+   * Shows a sentence of swarmsim itself, which no redirection hides. In a script that no user has
+   * typed, the program counts as not simulated instead.
+   */
   public void note(String text) {
-    line.note(text);
+    shell.note(text);
   }
 
   /** Returns a result that ends the whole line, because something is not simulated. */
   public CompletableFuture<Integer> endLine(String why) {
-    line.refuse(why);
+    shell.reject(why);
     return CompletableFuture.failedFuture(new ShellLine.RefusedException());
   }
 
@@ -196,7 +344,7 @@ public final class ProgramCall {
 
   /** Returns when the program may use the cluster. */
   public CompletableFuture<Void> turn() {
-    return line.countProgram() ? CompletableFuture.completedFuture(null) : sleep(START_NANOS);
+    return line().countProgram() ? CompletableFuture.completedFuture(null) : sleep(START_NANOS);
   }
 
   /** Starts a command in a new shell with this call's streams, and passes Ctrl-C on to it. */
@@ -216,7 +364,7 @@ public final class ProgramCall {
 
   private ShellLine spawn(
       ShellMachine on, ShellState state, Script script, Optional<StdinReader.Pipe> input) {
-    ShellLine child = line.child(on, state, script, input, (text, error) -> write(text, error));
+    ShellLine child = line().child(on, state, script, input, (text, error) -> write(text, error));
     onInterrupt(child::interrupt);
     return child;
   }
@@ -227,10 +375,10 @@ public final class ProgramCall {
    * @param logIn starts the shell there
    */
   public void enter(ShellMachine other, Runnable logIn) {
-    if (!line.isInteractive()) {
+    if (!line().isInteractive()) {
       throw new IllegalArgumentException("it needs a command inside a script or a pipe");
     }
     logIn.run();
-    line.moveTo(other, other.login());
+    line().moveTo(other, other.login());
   }
 }

@@ -23,7 +23,16 @@ public record ProgramRule(
 
   /** The rule for a script without a container. */
   public static final ProgramRule DEFAULT =
-      new ProgramRule(Role.SERVER, name -> false, path -> true, false, false);
+      new ProgramRule(
+          Role.SERVER,
+          name -> false,
+          path -> !path.matches("/(etc|proc|sys|usr|var)/.*"),
+          false,
+          false);
+
+  /** The rule for a build, which knows nothing about its base image. */
+  static final ProgramRule OF_BUILD =
+      new ProgramRule(Role.SERVER, name -> false, path -> path.startsWith("/tmp/"), false, false);
 
   /** How long an assumed command takes, except in a probe. */
   private static final long TAKES_NANOS = 1_000_000_000L;
@@ -37,7 +46,7 @@ public record ProgramRule(
     UTILITY,
     /** A health check, a probe or a hook. */
     PROBE,
-    /** A typed command, as of {@code exec}. Nothing is assumed, since its user reads the output. */
+    /** A typed command, as of {@code exec}. It assumes nothing, and stops at what is unknown. */
     USER
   }
 

@@ -57,11 +57,6 @@ public final class ScriptCommands {
             .allMatch(Word.Literal.class::isInstance);
   }
 
-  /** Returns whether the shell implements a command, at least for some arguments. */
-  public static boolean isImplemented(String name) {
-    return Builtins.known(name);
-  }
-
   private static String text(Word word) {
     return word.parts().stream()
         .map(part -> part instanceof Word.Literal literal ? literal.text() : "$")

@@ -1,16 +1,20 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.container.tool.Dialect;
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Runs {@code sh} and the shell scripts among a container's files. */
+/** Runs scripts: those of {@code sh} and {@code bash}, of {@code source}, and executable files. */
 final class ScriptFiles {
+  private static final int NOT_EXECUTABLE = 126;
   private static final Pattern SHEBANG =
-      Pattern.compile("#! ?(/usr)?/bin/(env +)?(ba|a|da)?sh( +-\\w+)? *\n");
+      Pattern.compile("#! ?(?:/usr)?/bin/(?:env +)?((?:ba|a|da)?sh)(?: +(-\\w+))?");
 
   private final Shell shell;
 
@@ -18,70 +22,151 @@ final class ScriptFiles {
     this.shell = shell;
   }
 
-  /** Runs {@code sh}: interactively, with {@code -c}, or on a file. */
-  ControlFlow sh(List<String> given) {
-    List<String> words = withShortOptions(given);
-    if (words.stream().allMatch(word -> word.matches("-[il]"))) {
-      return shell.stdin().commands();
-    }
-    String flags = words.getFirst().matches("-[eux]*c?") ? words.getFirst() : "";
-    List<String> rest = words.subList(flags.isEmpty() ? 0 : 1, words.size());
-    boolean inline = flags.endsWith("c");
-    String name = rest.stream().skip(inline ? 1 : 0).findFirst().orElse(shell.name());
-    return rest.stream()
-        .findFirst()
-        .flatMap(first -> inline ? Optional.of(first) : shell.tree().text(first))
-        .map(text -> run(text, name, flags, rest.stream().skip(inline ? 2 : 1).toList()))
-        .orElse(ControlFlow.UNKNOWN);
+  /** Runs a text in this shell. */
+  ControlFlow evaluate(String text) {
+    shell.ended(0);
+    return shell.run(ShellLine.read(shell.work().counted(text)));
   }
 
-  /**
-   * Joins the leading options of {@code sh} or {@code set} into one word that has only those with
-   * an effect here. Without {@code pipefail}, a pipe fails less often than it really would.
-   */
-  static List<String> withShortOptions(List<String> words) {
+  ControlFlow source(List<String> words) {
+    if (words.size() != 1 || shell.tree().lookUp(words.getFirst()) == FileTree.Presence.UNKNOWN) {
+      return ControlFlow.UNKNOWN;
+    }
+    String path = words.getFirst();
+    if (shell.isBash() || shell.tree().exists(path)) {
+      return evaluate(shell.tree().read(path));
+    }
+    shell.printError(
+        "sh: .: can't open '%s': %s\n".formatted(path, FileAccessException.NO_SUCH_FILE));
+    shell.ended(Shell.USAGE_ERROR);
+    return ControlFlow.EXIT;
+  }
+
+  /** Runs a new shell: on its input, with {@code -c}, or on a file. */
+  ControlFlow sh(String name, List<String> words) {
     int count = 0;
-    String all = "";
     while (count < words.size()
-        && words
-            .get(count)
-            .matches(all.endsWith("o") ? "errexit|nounset|pipefail|xtrace" : "-[celux]*[celuxo]")) {
-      String word = words.get(count++);
-      all += word.startsWith("-") ? word : word.equals("errexit") ? "e" : "x";
+        && (words.get(count).startsWith("-")
+            || (count > 0 && words.get(count - 1).matches("-\\w*o")))) {
+      count++;
     }
-    if (count == 0 || all.equals("-l")) {
-      return words;
+    List<String> rest = words.subList(count, words.size());
+    boolean inline = words.subList(0, count).stream().anyMatch(word -> word.matches("-\\w*c\\w*"));
+    // No profile is simulated, so a login shell is like any other.
+    List<String> options =
+        words.subList(0, count).stream()
+            .map(word -> word.startsWith("-") ? word.replaceAll("[cil]", "") : word)
+            .toList();
+    if (rest.isEmpty() && !inline) {
+      return child(
+          name,
+          List.of(name),
+          options,
+          () ->
+              shell.line().isPresent()
+                  ? shell.stdin().all(this::evaluate)
+                  : shell.stdin().commands());
+    } else if (rest.isEmpty()) {
+      return ControlFlow.UNKNOWN;
+    } else if (inline) {
+      List<String> parameters = rest.size() > 1 ? rest.subList(1, rest.size()) : List.of(name);
+      return child(name, parameters, options, () -> evaluate(rest.getFirst()));
     }
-    return Stream.concat(
-            Stream.of("-x" + (all.contains("e") ? "e" : "") + (all.contains("c") ? "c" : "")),
-            words.stream().skip(count))
-        .toList();
+    return script(name, rest, options);
   }
 
-  /** Runs a command if it names a shell script, by its path or through {@code PATH}. */
-  ControlFlow execute(String name, List<String> arguments) {
+  /** Returns the file that a command names, by its path or through {@code PATH}. */
+  Optional<String> find(String name) {
+    if (shell.isOnMachine()) {
+      return Optional.of(name).filter(path -> path.contains("/"));
+    }
     Stream<String> paths =
         name.contains("/")
             ? Stream.of(name)
             : Stream.of(shell.scope().variable("PATH").orElse("").split(":", -1))
                 .map(directory -> directory + "/" + name);
-    String text = paths.flatMap(path -> shell.tree().text(path).stream()).findFirst().orElse("");
-    Matcher shebang = SHEBANG.matcher(text);
-    return shebang.lookingAt()
-        ? run(text, name, Objects.toString(shebang.group(4), ""), arguments)
-        : ControlFlow.UNKNOWN;
+    return paths.filter(shell.tree()::isTaken).findFirst();
   }
 
-  private ControlFlow run(String text, String name, String flags, List<String> arguments) {
-    Script script = ShellReader.read(text);
+  /** Runs an executable file, if it is a shell script. In a container, it must say so. */
+  ControlFlow execute(String path, List<String> arguments) {
+    String first;
+    try {
+      first = shell.tree().read(path).lines().findFirst().orElse("").strip();
+    } catch (FileAccessException denied) {
+      shell.fail(denied);
+      return shell.ended(shell.tree().exists(path) ? NOT_EXECUTABLE : Commands.NOT_FOUND);
+    } catch (IllegalArgumentException unknown) {
+      return shell.commands().lacks("the program " + path + " is not simulated");
+    }
+    List<String> parameters = Stream.concat(Stream.of(path), arguments.stream()).toList();
+    Matcher shebang = SHEBANG.matcher(first);
+    if (shebang.matches()) {
+      return script(shebang.group(1), parameters, Stream.ofNullable(shebang.group(2)).toList());
+    }
+    return first.startsWith("#!") || !shell.isOnMachine()
+        ? shell.commands().lacks(path + " is no shell script, so it is not simulated")
+        : script("bash", parameters, List.of());
+  }
+
+  private ControlFlow script(String name, List<String> parameters, List<String> options) {
+    String path = parameters.getFirst();
+    String text;
+    try {
+      text = shell.tree().read(path);
+    } catch (FileAccessException denied) {
+      boolean bash = name.equals("bash");
+      String form =
+          bash
+              ? "bash: %s: %s\n"
+              : shell.dialect() == Dialect.GNU
+                  ? "sh: 0: cannot open %s: No such file\n"
+                  : "sh: can't open '%s': %s\n";
+      shell.printError(form.formatted(path, denied.reason()));
+      return shell.ended(
+          !bash
+              ? Shell.USAGE_ERROR
+              : shell.tree().exists(path) ? NOT_EXECUTABLE : Commands.NOT_FOUND);
+    } catch (IllegalArgumentException unknown) {
+      return shell.commands().lacks(name + ": " + unknown.getMessage());
+    }
+    return child(name, parameters, options, () -> evaluate(text));
+  }
+
+  /** Runs a script in a new shell, with the parameters from {@code $0} on. */
+  private ControlFlow child(
+      String name, List<String> parameters, List<String> options, Supplier<ControlFlow> script) {
     return shell
         .scope()
         .child(
-            name,
-            arguments,
+            parameters.getFirst(),
+            parameters.subList(1, parameters.size()),
             () -> {
-              shell.scope().set(ShellScope.Option.ERREXIT, flags.contains("e"));
-              return shell.run(script);
+              shell.scope().set(ShellScope.Option.BASH, name.equals("bash"));
+              return shell.guarded(() -> shell.continuation().ifNext(options(options), script));
             });
+  }
+
+  /** Sets the options of {@code set} or {@code sh}. */
+  ControlFlow options(List<String> words) {
+    for (var rest = new ArrayDeque<>(words); !rest.isEmpty(); ) {
+      String word = rest.remove();
+      if (!word.matches("[-+][eux]*o?|--")) {
+        return ControlFlow.UNKNOWN;
+      }
+      for (char letter : word.replaceFirst("^[-+]+", "").toCharArray()) {
+        String name =
+            letter == 'o'
+                ? String.valueOf(rest.poll())
+                : List.of("errexit", "nounset", "xtrace").get("eux".indexOf(letter));
+        if (!name.matches("errexit|nounset|pipefail|xtrace")) {
+          return ControlFlow.UNKNOWN;
+        }
+        shell
+            .scope()
+            .set(ShellScope.Option.valueOf(name.toUpperCase(Locale.ROOT)), word.startsWith("-"));
+      }
+    }
+    return shell.ended(0);
   }
 }

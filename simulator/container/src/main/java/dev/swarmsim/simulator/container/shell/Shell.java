@@ -2,7 +2,8 @@ package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileLayer;
-import dev.swarmsim.simulator.container.files.MountTable;
+import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,13 +18,13 @@ import java.util.function.Supplier;
  * {@link #MAX_STEPS} commands, which bounds infinite and busy loops. The last {@link #MAX_CHUNKS}
  * chunks of output are kept.
  *
- * <p>On a machine, a {@link ShellLine} runs it once instead, in step with virtual time.
+ * <p>In the terminal, a {@link ShellLine} runs it once instead, in step with virtual time.
  *
  * <p>It owns the parts that commands work on: {@link ShellScope}, {@link ShellClock}, {@link
  * Continuation}, {@link FileTree}, {@link ShellOutput} and {@link StdinReader}.
  */
 public final class Shell {
-  /** Exit status for a syntax error or unsupported arguments. */
+  /** Exit status for an error in the use of a builtin. */
   static final int USAGE_ERROR = 2;
 
   /** Maximum number of commands per evaluation. */
@@ -32,13 +33,14 @@ public final class Shell {
   /** Maximum number of output chunks kept. */
   static final int MAX_CHUNKS = 10_000;
 
-  private final ProcessContext context;
+  private ProcessContext context;
 
   private final Optional<ShellLine> line;
   private final WorkLimit work;
   private final NetworkAccess network;
   private final Trap trap;
   private final Interpreter interpreter;
+  private final Commands commands;
   private final Continuation continuation = new Continuation();
   private final ShellScope scope;
   private final ShellClock clock;
@@ -52,6 +54,10 @@ public final class Shell {
 
   private final Assuming assuming;
 
+  /** The first thing that a typed script needed and the model lacks. */
+  private Optional<Gap> gap = Optional.empty();
+
+  private Optional<Gap> partial = Optional.empty();
   private int status;
   private ControlFlow end = ControlFlow.NEXT;
 
@@ -77,6 +83,7 @@ public final class Shell {
             this, new ShellState(context.variables(), context.directory(), Long.MAX_VALUE / 2));
     this.outputs = new ShellOutput(this);
     this.tree = new FileTree(this, context, new FileLayer(context.files()));
+    this.commands = new Commands(this);
     this.interpreter = new Interpreter(this, expansion);
     this.stdin = new StdinReader(this, context.input());
   }
@@ -107,36 +114,49 @@ public final class Shell {
     return shell;
   }
 
-  /** Creates the shell of a line, which gives it its state and its files. */
-  static Shell of(ShellLine line, NetworkAccess network) {
-    var context =
-        new ProcessContext(
-            "",
-            Map.of(),
-            Map.of(),
-            0,
-            List.of(),
-            StandardInput.NONE,
-            true,
-            MountTable.NONE,
-            "/",
-            1);
-    var rule = new ProgramRule(ProgramRule.Role.USER, name -> true, path -> true, true, false);
-    return new Shell(context, network, 0, Long.MAX_VALUE, rule, Optional.of(line));
+  /** Creates the shell of a line, which gives it its place, its state and its files. */
+  static Shell of(ShellLine line, ShellPlace place, NetworkAccess network) {
+    return new Shell(place.context(), network, 0, Long.MAX_VALUE, place.rule(), Optional.of(line));
   }
 
-  /** Returns the line that this shell runs on a machine; empty in a container. */
+  /** Continues a line on another machine, or in a container. */
+  void moveTo(ShellPlace place) {
+    context = place.context();
+    assuming.rule(place.rule());
+  }
+
+  /** Returns the line that this shell runs in the terminal; empty for a process of a container. */
   Optional<ShellLine> line() {
     return line;
   }
 
   boolean isOnMachine() {
-    return line.isPresent();
+    return line.isPresent() && line.get().isOnMachine();
+  }
+
+  /** Returns whether a user reads its results, so that nothing may be assumed. */
+  boolean isTyped() {
+    return assuming.rule().role() == ProgramRule.Role.USER;
+  }
+
+  /** Returns whether it is bash, and not the smaller {@code sh} of a container. */
+  boolean isBash() {
+    return isOnMachine() || scope.has(ShellScope.Option.BASH);
+  }
+
+  /** An assumed program may have installed GNU's utilities. */
+  Dialect dialect() {
+    Dialect dialect = context.system().dialect();
+    return dialect == Dialect.BUSYBOX && !assuming.trustsFiles() ? Dialect.UNKNOWN : dialect;
+  }
+
+  Commands commands() {
+    return commands;
   }
 
   /** Returns the name with which its errors begin. */
   String name() {
-    return isOnMachine() ? "bash" : "sh";
+    return isBash() ? "bash" : "sh";
   }
 
   WorkLimit work() {
@@ -156,6 +176,11 @@ public final class Shell {
     return assuming.assumption();
   }
 
+  /** Returns why the results of a typed script may differ from the real ones. */
+  public Optional<Gap> gap() {
+    return gap.or(() -> partial);
+  }
+
   /** Evaluates a script to its end. Unsupported commands succeed without output, as in a build. */
   public static Shell evaluateAssuming(Script script, ProcessContext context) {
     var shell =
@@ -164,7 +189,7 @@ public final class Shell {
             NetworkAccess.NONE,
             Long.MAX_VALUE,
             Long.MAX_VALUE,
-            ProgramRule.DEFAULT,
+            ProgramRule.OF_BUILD,
             Optional.empty());
     shell.assumed = Optional.of(new ArrayList<>());
     shell.start(script);
@@ -190,11 +215,6 @@ public final class Shell {
   boolean assume(String name) {
     assumed.ifPresent(names -> names.add(name));
     return assumed.isPresent();
-  }
-
-  /** Returns whether a command must not guess about files that only the real image has. */
-  boolean needsExactOutput() {
-    return assumed.isPresent() || interpreter.writesToPipe() || assuming.succeeds();
   }
 
   /**
@@ -231,18 +251,23 @@ public final class Shell {
     } catch (FileAccessException denied) {
       return fail(denied);
     } catch (IllegalArgumentException unsupported) {
-      return assume("sh") ? ended(0) : reject(unsupported.getMessage(), USAGE_ERROR);
+      return assume("sh") ? ended(0) : reject(unsupported.getMessage());
     }
   }
 
   ControlFlow fail(FileAccessException denied) {
-    printError(denied.getMessage() + "\n");
+    printError((denied.reason().isEmpty() ? "" : name() + ": ") + denied.getMessage() + "\n");
     return ended(1);
   }
 
-  /** Returns whether a name or path is a supported executable, which can run without a shell. */
-  public static boolean isProgram(String word) {
-    return Builtins.isProgram(word);
+  /** Returns whether a word names a command of the shell itself, which is no executable. */
+  public static boolean isBuiltin(String word) {
+    return Commands.isBuiltin(word);
+  }
+
+  /** Returns whether a name or path is an executable that a shell with these utilities runs. */
+  public static boolean isProgram(String word, Map<String, MachineProgram> utilities) {
+    return Commands.isProgram(word, utilities);
   }
 
   /** Returns whether the script finished within the evaluated time. */
@@ -369,23 +394,58 @@ public final class Shell {
     return interpreter.run(script);
   }
 
+  /** Like {@link #reject(String, int)}, with the usual exit status. */
+  ControlFlow reject(String why) {
+    return reject(why, ShellLine.NOT_SIMULATED);
+  }
+
   /**
-   * Handles a malformed or unsupported command. It fails in a fully simulated process. A main
-   * process keeps running instead, because the command may exist in its image. On a machine, it
-   * ends the line.
+   * Stops at something that is not simulated. A typed script ends, whatever follows in it. For any
+   * other, {@link Assuming} decides.
    */
   ControlFlow reject(String why, int code) {
     if (line.isPresent()) {
-      return line.get().refuse(why);
-    }
-    if (!context.fullySimulated() || assumed.isPresent()) {
+      return line.get().refuse(why, code);
+    } else if (!isTyped()) {
       assuming.note(
           "this script ("
               + why.lines().findFirst().orElse("").replaceFirst("(?<=.{100}).+", "...")
               + ")");
-      return ControlFlow.UNKNOWN;
+    } else if (gap.isEmpty()) {
+      gap = Optional.of(new Gap(why.lines().findFirst().orElse("")));
+      status = code;
     }
-    printError("sh: " + why + "\n");
-    return ended(code);
+    return ControlFlow.UNKNOWN;
+  }
+
+  /**
+   * Reports a result that is only partly simulated. A typed script continues with a note.
+   *
+   * @throws IllegalArgumentException in any other, whose output is not read
+   */
+  void note(String sentence) {
+    if (line.isPresent()) {
+      line.get().note(sentence);
+    } else if (isTyped()) {
+      outputs.printUnredirected("swarmsim: " + sentence + "\n");
+    } else {
+      throw new IllegalArgumentException(sentence);
+    }
+  }
+
+  /** Like {@link #note}, for a list that may lack entries. A client's line ends after it. */
+  void showsPart(String sentence) {
+    if (line.isEmpty() && isTyped()) {
+      partial = partial.or(() -> Optional.of(new Gap(sentence)));
+    } else {
+      note(sentence);
+    }
+  }
+
+  /** Shows and forgets a gap, after which an interactive shell reads its next command. */
+  void recover() {
+    gap().ifPresent(lacking -> note(lacking.sentence()));
+    gap = Optional.empty();
+    partial = Optional.empty();
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * A script's time since its start: sleeps, and what interrupts them. On a machine, {@link
@@ -23,6 +24,7 @@ final class ShellClock {
 
   private int lastJob;
   private long untilNanos;
+  private long deadlineNanos = Long.MAX_VALUE;
   private long nanos;
   private long wakesNanos = Long.MAX_VALUE;
   private String child = "";
@@ -59,7 +61,33 @@ final class ShellClock {
 
   /** Returns whether there is neither a time limit nor a pending trap. */
   boolean unbounded() {
-    return untilNanos == Long.MAX_VALUE && !shell.trap().isSet();
+    return untilNanos == Long.MAX_VALUE && !hasDeadline() && !shell.trap().isSet();
+  }
+
+  boolean hasDeadline() {
+    return deadlineNanos != Long.MAX_VALUE;
+  }
+
+  /** Runs a command, and interrupts it after a time. The outcome is then {@code late}. */
+  ControlFlow limited(long forNanos, Supplier<ControlFlow> command, Supplier<ControlFlow> late) {
+    long outerNanos = deadlineNanos;
+    long dueNanos = nowNanos() + forNanos;
+    Runnable cancel;
+    if (shell.line().isPresent()) {
+      ShellLine line = shell.line().get();
+      cancel = line.machine().after(forNanos, line::interrupt);
+    } else {
+      deadlineNanos = Math.min(outerNanos, after(forNanos));
+      cancel = () -> deadlineNanos = outerNanos;
+    }
+    return shell
+        .continuation()
+        .then(
+            command.get(),
+            flow -> {
+              cancel.run();
+              return flow == ControlFlow.INTERRUPTED && nowNanos() >= dueNanos ? late.get() : flow;
+            });
   }
 
   /** Continues the suspended wait, with a later limit. */
@@ -110,6 +138,9 @@ final class ShellClock {
    * @param goalNanos {@code Long.MAX_VALUE} to wait forever
    */
   ControlFlow waitUntil(long goalNanos) {
+    if (goalNanos > deadlineNanos) {
+      return shell.continuation().ifNext(waitUntil(deadlineNanos), () -> ControlFlow.INTERRUPTED);
+    }
     OptionalLong interrupt = shell.stdin().interruptedBefore(goalNanos);
     if (interrupt.isPresent()) {
       advanceTo(interrupt.getAsLong());

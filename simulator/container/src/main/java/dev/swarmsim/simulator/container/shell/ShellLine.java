@@ -62,6 +62,7 @@ public final class ShellLine {
   private final Shell shell;
   private final CompletableFuture<Integer> status = new CompletableFuture<>();
   private ShellMachine machine;
+  private boolean inContainer;
 
   /** What Ctrl-C does to the program or the sleep for which the shell waits. */
   private Optional<Runnable> waiting = Optional.empty();
@@ -79,7 +80,8 @@ public final class ShellLine {
     this.output = output;
     this.beganNanos = machine.nowNanos();
     this.work = parent.isPresent() ? parent.get().work : new WorkLimit(0);
-    this.shell = Shell.of(this, (index, atNanos, tool) -> perform(tool));
+    this.machine = machine;
+    this.shell = Shell.of(this, ShellPlace.of(machine), (index, atNanos, tool) -> perform(tool));
     moveTo(machine, state);
   }
 
@@ -153,6 +155,10 @@ public final class ShellLine {
   /** Returns the machine on which the next command runs. */
   public ShellMachine machine() {
     return machine;
+  }
+
+  boolean isOnMachine() {
+    return !inContainer;
   }
 
   /** Sends Ctrl-C. */
@@ -231,12 +237,22 @@ public final class ShellLine {
     return parent.isEmpty() && !shell.scope().isSubshell();
   }
 
+  /** Ends the shell of the terminal, and continues in the one from which the user came. */
+  ControlFlow logOut() {
+    Optional<ShellMachine> outer = machine.logOut();
+    outer.ifPresent(other -> moveTo(other, other.login()));
+    return outer.isPresent() ? ControlFlow.NEXT : ControlFlow.EXIT;
+  }
+
   boolean isRedirected() {
     return shell.outputs().isRedirected() || parent.filter(ShellLine::isRedirected).isPresent();
   }
 
   void moveTo(ShellMachine other, ShellState state) {
     machine = other;
+    Optional<ShellPlace> container = other.container();
+    inContainer = container.isPresent();
+    shell.moveTo(container.orElseGet(() -> ShellPlace.of(other)));
     shell.scope().state(state);
     shell.tree().files(other.files());
   }

@@ -49,4 +49,9 @@ public interface ShellMachine {
 
   /** Ends that shell, and returns the machine from which the user came; empty if there is none. */
   Optional<ShellMachine> logOut();
+
+  /** Returns the container that the terminal has entered; empty for the machine itself. */
+  default Optional<ShellPlace> container() {
+    return Optional.empty();
+  }
 }

@@ -1,10 +1,12 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.tool.ToolOptions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,6 +27,13 @@ final class ShellOutput {
   private Consumer<String> stdout = text -> show(text, false);
   private final Consumer<String> ownOutput = stdout;
   private Consumer<String> stderr = text -> show(text, true);
+
+  private record FileSink(String path, Consumer<String> append) implements Consumer<String> {
+    @Override
+    public void accept(String text) {
+      append.accept(text);
+    }
+  }
 
   ShellOutput(Shell shell) {
     this.shell = shell;
@@ -87,6 +96,11 @@ final class ShellOutput {
     return !stdout.equals(ownOutput);
   }
 
+  /** Returns whether standard output goes to the file with this absolute path. */
+  boolean writesTo(String path) {
+    return stdout instanceof FileSink file && file.path().equals(path);
+  }
+
   /** Returns whether a pipe or a substitution receives the output. */
   boolean isCaptured() {
     return captures > 0;
@@ -117,18 +131,51 @@ final class ShellOutput {
     return switch (redirection.kind()) {
       case STDOUT -> to.apply(stdout);
       case STDERR -> to.apply(stderr);
-      case FILE -> to.apply(open(FileChange.Kind.WRITE, word));
-      case FILE_APPENDED -> to.apply(open(FileChange.Kind.APPEND, word));
-      case INPUT -> shell.stdin().piped(shell.tree().input(word), command);
+      case FILE -> to.apply(worded("create", word, () -> open(FileChange.Kind.WRITE, word)));
+      case FILE_APPENDED ->
+          to.apply(worded("create", word, () -> open(FileChange.Kind.APPEND, word)));
+      case INPUT ->
+          shell
+              .stdin()
+              .piped(
+                  Optional.of(
+                      new StdinReader.Pipe(
+                          worded("open", word, () -> input(word)), !word.startsWith("/dev/"))),
+                  command);
       case HERE_DOCUMENT -> shell.stdin().piped(word, command);
     };
+  }
+
+  /** A directory can be opened, and each program then fails in its own way. */
+  private String input(String path) {
+    ToolOptions.require(
+        path.startsWith("/dev/") || !shell.tree().isDirectory(path), "input from a directory");
+    return shell.tree().read(path);
+  }
+
+  /** Gives the error of a redirection the words of bash or of ash. */
+  private <T> T worded(String action, String path, Supplier<T> access) {
+    try {
+      return access.get();
+    } catch (FileAccessException denied) {
+      String reason = denied.reason();
+      if (reason.isEmpty()) {
+        throw denied;
+      } else if (shell.isBash()) {
+        throw new FileAccessException(path, reason);
+      } else if (reason.equals(FileAccessException.NO_SUCH_FILE)
+          || reason.equals(FileAccessException.NOT_A_DIRECTORY)) {
+        reason = action.equals("open") ? "no such file" : "nonexistent directory";
+      }
+      throw new FileAccessException("can't " + action + " " + path, reason);
+    }
   }
 
   private Consumer<String> open(FileChange.Kind kind, String name) {
     return switch (name) {
       case "/dev/stdout" -> stdout;
       case "/dev/stderr" -> stderr;
-      default -> shell.tree().open(kind, name);
+      default -> new FileSink(shell.tree().resolve(name), shell.tree().open(kind, name));
     };
   }
 
@@ -154,6 +201,11 @@ final class ShellOutput {
     if (!text.isEmpty()) {
       (error ? stderr : stdout).accept(text);
     }
+  }
+
+  /** Writes to the standard error with which the script has started. */
+  void printUnredirected(String text) {
+    show(text, true);
   }
 
   private void show(String text, boolean error) {

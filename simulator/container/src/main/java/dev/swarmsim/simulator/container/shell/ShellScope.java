@@ -21,6 +21,8 @@ final class ShellScope {
     ERREXIT,
     /** No option of {@code set}: it is on in a condition, where {@link #ERREXIT} has no effect. */
     TESTED,
+    /** No option of {@code set}: the shell was started as bash. */
+    BASH,
     NOUNSET,
     PIPEFAIL,
     XTRACE
@@ -32,7 +34,7 @@ final class ShellScope {
   /** The assignments in front of the running command, which only that sees. */
   private Map<String, String> prefixed = Map.of();
 
-  private String scriptName;
+  private String scriptName = "";
   private List<String> arguments = List.of();
   private Set<Option> options = new HashSet<>();
   private int depth;
@@ -40,7 +42,6 @@ final class ShellScope {
   ShellScope(Shell shell, ShellState state) {
     this.shell = shell;
     this.state = state;
-    this.scriptName = shell.name();
   }
 
   ShellState state() {
@@ -104,7 +105,7 @@ final class ShellScope {
    */
   ControlFlow subshell(Supplier<ControlFlow> command) {
     if (depth == MAX_DEPTH) {
-      return shell.reject(Phrase.SHELL_DEPTH.with(), Shell.USAGE_ERROR);
+      return shell.reject(Phrase.SHELL_DEPTH.with());
     }
     ShellState outerState = state;
     Map<String, String> outerPrefixed = prefixed;
@@ -142,7 +143,7 @@ final class ShellScope {
 
   /** Returns {@code $0}. */
   String scriptName() {
-    return scriptName;
+    return scriptName.isEmpty() ? shell.name() : scriptName;
   }
 
   /** Returns the positional parameters, from {@code $1}. */

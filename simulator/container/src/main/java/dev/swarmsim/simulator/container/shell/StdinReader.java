@@ -19,10 +19,20 @@ final class StdinReader {
   /** The text of a pipe or a redirection, of which each command reads a further part. */
   static final class Pipe {
     private final String text;
+    private final boolean isFile;
     private int at;
 
     Pipe(String text) {
+      this(text, false);
+    }
+
+    Pipe(String text, boolean isFile) {
       this.text = text;
+      this.isFile = isFile;
+    }
+
+    boolean isFile() {
+      return isFile;
     }
 
     String rest() {
@@ -107,7 +117,7 @@ final class StdinReader {
   ControlFlow line(Consumer<String> taken) {
     if (pipe.isPresent()) {
       return shell.ended(pipe.get().line(taken) ? 0 : 1);
-    } else if (shell.isOnMachine()) {
+    } else if (shell.line().isPresent()) {
       throw new IllegalArgumentException(ProgramCall.NO_INPUT);
     }
     if (read == input.pieces().size()) {
@@ -186,7 +196,10 @@ final class StdinReader {
         .then(
             run(script),
             end -> {
-              if (end == ControlFlow.EXIT || over) {
+              if (shell.gap().isPresent() && end != ControlFlow.EXIT && input.terminal() && !over) {
+                shell.recover();
+                return ControlFlow.NEXT;
+              } else if (end == ControlFlow.EXIT || (over && end.finished())) {
                 return ControlFlow.EXIT;
               }
               return end.finished() ? ControlFlow.NEXT : end;
@@ -203,7 +216,7 @@ final class StdinReader {
     try {
       return shell.run(ShellReader.read(text));
     } catch (IllegalArgumentException malformed) {
-      return shell.reject(malformed.getMessage(), Shell.USAGE_ERROR);
+      return shell.reject(malformed.getMessage());
     }
   }
 }

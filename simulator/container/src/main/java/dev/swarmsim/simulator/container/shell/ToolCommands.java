@@ -4,16 +4,12 @@ import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.container.tool.NetworkTool;
 import dev.swarmsim.simulator.container.tool.NetworkTools;
-import dev.swarmsim.simulator.container.tool.TextFilter;
-import dev.swarmsim.simulator.container.tool.TextFilters;
 import dev.swarmsim.simulator.container.tool.ToolStep;
 import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
 import dev.swarmsim.simulator.wording.Phrase;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** Runs network tools and text filters with the shell's time, files and streams. */
+/** Runs network tools with the shell's time, files and streams. */
 final class ToolCommands {
   private final Shell shell;
   private int steps;
@@ -22,54 +18,30 @@ final class ToolCommands {
     this.shell = shell;
   }
 
-  static boolean has(String name) {
-    return NetworkTools.has(name) || TextFilters.has(name);
-  }
-
   ControlFlow run(String name, List<String> arguments) {
+    NetworkTool tool;
     try {
-      return NetworkTools.has(name)
-          ? steps(name, NetworkTools.parse(name, arguments))
-          : filter(name, TextFilters.parse(name, arguments));
+      tool = NetworkTools.parse(name, arguments, this::nameServer);
     } catch (UnsupportedArgumentsException unsupported) {
-      return shell.isOnMachine()
-          ? shell.reject(name + ": " + unsupported.getMessage(), Shell.USAGE_ERROR)
-          : ControlFlow.UNKNOWN;
+      return shell.commands().unsupported(name, unsupported);
     }
+    return steps(name, tool);
   }
 
-  private ControlFlow filter(String name, TextFilter filter) {
-    if (!filter.files().stream().allMatch(path -> path.equals("-") || shell.tree().isKnown(path))) {
-      return ControlFlow.UNKNOWN;
+  /** Returns the first server of {@code /etc/resolv.conf}. A machine has systemd's resolver. */
+  private String nameServer() {
+    String path = "/etc/resolv.conf";
+    if (shell.isOnMachine() || !shell.tree().isTaken(path)) {
+      return "127.0.0.53";
     }
-    return filter.files().contains("-")
-        ? shell.stdin().all(text -> filter(name, filter, text))
-        : filter(name, filter, "");
-  }
-
-  private ControlFlow filter(String name, TextFilter filter, String standardInput) {
-    var inputs = new ArrayList<TextFilter.Input>();
-    for (String path : filter.files()) {
-      Optional<String> text =
-          path.equals("-") ? Optional.of(standardInput) : shell.tree().text(path);
-      text.ifPresent(
-          content -> inputs.add(new TextFilter.Input(path, shell.work().counted(content))));
-      if (text.isEmpty()) {
-        String reason =
-            shell.tree().isDirectory(path) ? "Is a directory" : "No such file or directory";
-        shell.printError("%s: %s: %s\n".formatted(name, path, reason));
-      }
-    }
-    if (shell.isOnMachine() && !name.equals("wc")) {
-      inputs.forEach(input -> ProgramCall.requireText(input.text()));
-    }
-    if (inputs.isEmpty()) {
-      return shell.ended(filter.missingStatus());
-    }
-    TextFilter.Output output = filter.function().apply(inputs);
-    shell.print(shell.work().counted(output.text()));
-    return shell.ended(
-        inputs.size() < filter.files().size() ? filter.missingStatus() : output.status());
+    return shell
+        .tree()
+        .read(path)
+        .lines()
+        .filter(line -> line.startsWith("nameserver"))
+        .map(line -> line.substring("nameserver".length()).strip())
+        .findFirst()
+        .orElse("127.0.0.1");
   }
 
   private ControlFlow steps(String name, NetworkTool first) {
@@ -110,8 +82,7 @@ final class ToolCommands {
         case NetworkAccess.Pending pending -> ControlFlow.SUSPENDED;
         case NetworkAccess.NotSimulated external -> {
           shell.assuming().note("the host " + tool.host());
-          ControlFlow flow = shell.reject(Phrase.SHELL_INTERNET.with(name, tool.host()), 1);
-          yield shell.continuation().ifNext(flow, () -> ControlFlow.BREAK);
+          yield shell.reject(Phrase.SHELL_INTERNET.with(name, tool.host()));
         }
       };
     }

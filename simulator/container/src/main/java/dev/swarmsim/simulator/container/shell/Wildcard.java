@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Matches the patterns of a shell, with {@code * ? [a-z]}. A backslash quotes a character. */
-final class Wildcard {
+public final class Wildcard {
   private static final String SPECIAL = "*?[\\";
 
   private Wildcard() {}
@@ -32,7 +32,7 @@ final class Wildcard {
     return Optional.of(text.toString());
   }
 
-  static boolean matches(String pattern, String text) {
+  public static boolean matches(String pattern, String text) {
     int at = 0;
     int afterStar = -1;
     int retry = 0;
@@ -94,10 +94,12 @@ final class Wildcard {
     String[] names = pattern.split("/", -1);
     for (int i = 0; i < names.length; i++) {
       String separator = i + 1 < names.length ? "/" : "";
-      Optional<String> fixed = literal(names[i]);
+      String part = names[i];
+      Optional<String> fixed = literal(part);
       var longer = new ArrayList<String>();
       for (String directory : found) {
-        for (String name : fixed.map(List::of).orElseGet(() -> tree.names(directory))) {
+        for (String name :
+            fixed.map(List::of).orElseGet(() -> tree.namesForPattern(directory, part))) {
           boolean hidden = name.startsWith(".") && !names[i].startsWith(".");
           if (fixed.isPresent() || (!hidden && matches(names[i], name))) {
             longer.add(directory + name + separator);
@@ -106,8 +108,6 @@ final class Wildcard {
       }
       found = longer;
     }
-    return found.stream()
-        .filter(path -> path.endsWith("/") ? tree.isDirectory(path) : tree.exists(path))
-        .toList();
+    return found.stream().filter(tree::exists).toList();
   }
 }

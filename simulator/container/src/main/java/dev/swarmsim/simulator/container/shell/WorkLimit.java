@@ -16,6 +16,8 @@ final class WorkLimit {
   /** Looking at a file takes about as long as copying so many characters. */
   private static final int ENTRY_CHARACTERS = 64;
 
+  private static final int PIECE_CHARACTERS = 8;
+
   /** Stops a script that has reached a limit, as if it were in a busy loop. */
   static final class ExceededException extends RuntimeException {
     ExceededException() {
@@ -58,7 +60,12 @@ final class WorkLimit {
     count((long) entries * ENTRY_CHARACTERS);
   }
 
-  private void count(long more) {
+  /** Counts lines or fields, each of which takes memory besides its characters. */
+  void countPieces(long pieces) {
+    count(pieces * PIECE_CHARACTERS);
+  }
+
+  void count(long more) {
     characters += more;
     allCharacters += more;
     if (characters > characterLimit || allCharacters > MAX_TOTAL_CHARACTERS + characterLimit) {

@@ -6,13 +6,13 @@
  *
  * <p>It supports lists with {@code ;}, {@code &&}, {@code ||}, {@code !} and newlines, {@code
  * while}, {@code until}, {@code for}, {@code if}, groups, variables, {@code $((…))}, {@code $(…)},
- * pipes, output redirection, script files, and the commands in {@link Builtins}. Only {@code sleep}
- * and network tools take time. A container's main process that reaches anything unsupported keeps
- * running forever. In {@code docker exec} and interactive shells, an unsupported command fails.
- * {@link ProgramRule} is the rule for the programs that the shell cannot run.
+ * pipes, output redirection, script files, and what {@link Commands} finds: {@link Builtins}, network tools,
+ * and the {@link MachineProgram}s of its {@link SystemView}. Only {@code sleep} and network tools take time.
  *
- * <p>On a {@link ShellMachine}, a {@link ShellLine} runs the same interpreter once, in step with
- * virtual time. Its commands are {@link MachineCommands} and the machine's {@link MachineProgram}s.
- * Internal: not a supported API.
+ * <p>A file, program or option is present, absent or unknown. A typed script stops at an unknown one, and has that as its
+ * {@link Shell#gap}. {@link ProgramRule} says what any other script assumes.
+ *
+ * <p>In the terminal, a {@link ShellLine} runs the same interpreter once, in step with virtual time, on a
+ * {@link ShellMachine}, which adds its own programs. Internal: not a supported API.
  */
 package dev.swarmsim.simulator.container.shell;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -14,12 +15,12 @@ import java.util.stream.Collectors;
  */
 record LookupTool(String host, boolean hostsFile, Function<List<String>, ToolStep> output)
     implements NetworkTool {
-  private static final String SERVER = "Server:\t\t127.0.0.11\nAddress:\t127.0.0.11:53\n\n";
   private static final String HEADING = "Non-authoritative answer:\n";
 
   /** BusyBox asks for IPv4 and IPv6 addresses, and prints both results. */
-  static LookupTool nslookup(List<String> arguments) {
-    String name = queriedName(arguments, "127.0.0.11");
+  static LookupTool nslookup(List<String> arguments, Supplier<String> nameServer) {
+    String name = queriedName(arguments, nameServer.get());
+    String server = "Server:\t\t%1$s\nAddress:\t%1$s:53\n\n".formatted(nameServer.get());
     return new LookupTool(
         name,
         false,
@@ -27,11 +28,11 @@ record LookupTool(String host, boolean hostsFile, Function<List<String>, ToolSte
             found.isEmpty()
                 ? ToolStep.exit(
                     1,
-                    SERVER + "** server can't find %s: NXDOMAIN\n\n".formatted(name).repeat(2),
+                    server + "** server can't find %s: NXDOMAIN\n\n".formatted(name).repeat(2),
                     "")
                 : ToolStep.exit(
                     0,
-                    SERVER
+                    server
                         + HEADING
                         + lines("Name:\t%2$s\nAddress: %1$s\n", found, name)
                         + "\n"
@@ -40,9 +41,9 @@ record LookupTool(String host, boolean hostsFile, Function<List<String>, ToolSte
                     ""));
   }
 
-  static LookupTool dig(List<String> arguments) {
+  static LookupTool dig(List<String> arguments, Supplier<String> nameServer) {
     ToolOptions.require(arguments.contains("+short"), "+short");
-    String name = queriedName(arguments, "+short", "A", "@127.0.0.11");
+    String name = queriedName(arguments, "+short", "A", "@" + nameServer.get());
     return new LookupTool(name, false, found -> ToolStep.exit(0, lines("%s\n", found, name), ""));
   }
 

@@ -6,30 +6,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** The table of network tools. */
 public final class NetworkTools {
-  private static final SortedMap<String, Function<List<String>, NetworkTool>> ALL =
-      new TreeMap<>(
-          Map.of(
-              "curl",
-              Curl::new,
-              "dig",
-              LookupTool::dig,
-              "getent",
-              LookupTool::getent,
-              "nc",
-              Netcat::new,
-              "nslookup",
-              LookupTool::nslookup,
-              "ping",
-              PingTool::of,
-              "redis-cli",
-              RedisPing::new,
-              "wget",
-              Wget::new));
+  private static final SortedMap<String, BiFunction<List<String>, Supplier<String>, NetworkTool>>
+      ALL =
+          new TreeMap<>(
+              Map.of(
+                  "curl", (words, server) -> new Curl(words),
+                  "dig", LookupTool::dig,
+                  "getent", (words, server) -> LookupTool.getent(words),
+                  "nc", (words, server) -> new Netcat(words),
+                  "nslookup", LookupTool::nslookup,
+                  "ping", (words, server) -> PingTool.of(words),
+                  "redis-cli", (words, server) -> new RedisPing(words),
+                  "wget", (words, server) -> new Wget(words)));
   private static final Pattern NAME =
       Pattern.compile("\\b(" + String.join("|", ALL.keySet()) + ")\\b");
 
@@ -48,8 +42,13 @@ public final class NetworkTools {
     return NAME.matcher(script).find();
   }
 
-  /** Parses the arguments of a tool, or throws {@link UnsupportedArgumentsException}. */
-  public static NetworkTool parse(String name, List<String> arguments) {
-    return ALL.get(name).apply(arguments);
+  /**
+   * Parses the arguments of a tool, or throws {@link UnsupportedArgumentsException}.
+   *
+   * @param nameServer supplies the address of the process's name server
+   */
+  public static NetworkTool parse(
+      String name, List<String> arguments, Supplier<String> nameServer) {
+    return ALL.get(name).apply(arguments, nameServer);
   }
 }

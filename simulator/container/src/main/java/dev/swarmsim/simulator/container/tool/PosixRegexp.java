@@ -27,7 +27,7 @@ public final class PosixRegexp {
     return compile((ignoresCase ? "(?i)" : "") + translate(pattern, extended), pattern);
   }
 
-  static GoRegexp compile(String translated, String pattern) {
+  public static GoRegexp compile(String translated, String pattern) {
     Optional<GoRegexp> compiled;
     try {
       compiled = GoRegexp.compileLongest(translated);
@@ -42,7 +42,7 @@ public final class PosixRegexp {
     ToolOptions.require(supported, "the regular expression " + pattern);
   }
 
-  static String translate(String pattern, boolean extended) {
+  public static String translate(String pattern, boolean extended) {
     var result = new StringBuilder();
     String previous = "(";
     for (Matcher found = TOKEN.matcher(pattern); found.find(); ) {

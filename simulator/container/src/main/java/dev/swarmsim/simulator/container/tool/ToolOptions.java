@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Parses a tool's arguments as {@code getopt_long} does. */
 public final class ToolOptions {
   private final Map<String, List<String>> values = new TreeMap<>();
   private final List<String> operands = new ArrayList<>();
   private final List<String> known;
+  private final Consumer<String> onOption;
 
   /**
    * Parses arguments.
@@ -22,16 +24,16 @@ public final class ToolOptions {
    *     An option is read by its first name
    */
   public ToolOptions(List<String> arguments, String table) {
-    this(arguments, table, false);
+    this(arguments, table, false, option -> {});
   }
 
   /** Like the constructor, for a program whose first operand begins another command. */
   public static ToolOptions beforeCommand(List<String> arguments, String table) {
-    return new ToolOptions(arguments, table, true);
+    return new ToolOptions(arguments, table, true, option -> {});
   }
 
   /** Rewrites a first word such as {@code -5} as the option that it abbreviates. */
-  static List<String> withNumberAs(String option, List<String> arguments) {
+  public static List<String> withNumberAs(String option, List<String> arguments) {
     var words = new ArrayList<>(arguments);
     if (!words.isEmpty() && words.getFirst().matches("-[0-9]+")) {
       words.set(0, option + words.getFirst().substring(1));
@@ -39,7 +41,15 @@ public final class ToolOptions {
     return words;
   }
 
-  private ToolOptions(List<String> arguments, String table, boolean endsAtOperand) {
+  /**
+   * Parses arguments.
+   *
+   * @param endsAtOperand whether the first operand begins another command
+   * @param onOption receives each option as it is spelled, and may throw to reject it
+   */
+  public ToolOptions(
+      List<String> arguments, String table, boolean endsAtOperand, Consumer<String> onOption) {
+    this.onOption = onOption;
     known = List.of(table.split(" ", -1));
     var rest = new ArrayDeque<>(arguments);
     while (!rest.isEmpty()) {
@@ -68,6 +78,9 @@ public final class ToolOptions {
 
   /** Records an option and returns whether it has a value. */
   private boolean take(String name, String attached, Deque<String> rest) {
+    String written =
+        spelled(name) + (name.length() > 1 && !attached.isEmpty() ? "=" + attached : "");
+    onOption.accept(written);
     for (String option : known) {
       List<String> names = List.of(option.replace("=", "").split(",", -1));
       if (names.contains(name)) {
@@ -78,7 +91,7 @@ public final class ToolOptions {
         return hasValue;
       }
     }
-    throw new UnsupportedArgumentsException("the option " + spelled(name));
+    throw UnsupportedArgumentsException.ofOption(written);
   }
 
   private static String spelled(String name) {

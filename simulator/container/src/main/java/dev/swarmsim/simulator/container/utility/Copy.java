@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container.utility;
 
+import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.shell.FileAccessException;
@@ -12,62 +13,143 @@ import java.util.TreeMap;
 
 /** {@code cp} and {@code mv}, and the part of {@code scp} that is the same. */
 public final class Copy {
-  private Copy() {}
+  private final ProgramCall call;
+  private final FileTree files;
+  private final ToolOptions options;
+  private final boolean move;
+
+  private Copy(ProgramCall call, boolean move) {
+    this.call = call;
+    this.files = call.files();
+    this.move = move;
+    this.options =
+        call.options(
+            "f,force i v,verbose T,no-target-directory"
+                + (move ? "" : " r,R,recursive a,archive p"));
+  }
 
   static int run(ProgramCall call, boolean move) {
-    var options =
-        new ToolOptions(
-            call.arguments(),
-            "f,force i v,verbose T,no-target-directory"
-                + (move ? "" : " r,R,a,recursive,archive p"));
+    return new Copy(call, move).run();
+  }
+
+  private int run() {
     List<String> operands = options.operands();
     if (operands.size() < 2) {
-      return call.fail("missing file operand");
+      return call.misused(
+          operands.isEmpty()
+              ? "missing file operand"
+              : "missing destination file operand after '" + operands.getFirst() + "'");
     }
-    FileTree files = call.files();
     String target = operands.getLast();
-    if (operands.size() > 2 && options.has("T")) {
-      return call.fail("extra operand '%s'".formatted(operands.get(2)));
-    } else if (operands.size() > 2 && !files.isDirectory(target)) {
-      return call.fail("target '%s': Not a directory".formatted(target));
+    List<String> sources = operands.subList(0, operands.size() - 1);
+    ToolOptions.require(
+        sources.stream().map(Operands::baseName).distinct().count() == sources.size(),
+        "two sources of the same name");
+    if (!call.isGnu()) {
+      // BusyBox has its own reactions to these, and with -v reports a failure as done.
+      boolean ofDirectory = sources.stream().anyMatch(source -> isDirectory(files, source));
+      ToolOptions.require(
+          sources.stream().noneMatch(files::isBehindFile)
+              && !files.isBehindFile(target + (ofDirectory ? "/" : "")),
+          "a path through a file");
+      ToolOptions.require(!options.has("T") || !isDirectory(files, target), "-T with a directory");
+      ToolOptions.require(
+          !options.has("v")
+              || (sources.stream().allMatch(files::exists)
+                  && files.isTaken(FileTrees.parent(files.resolve(target)))),
+          "-v for a missing file");
     }
-    return FileUtilities.each(
+    if (operands.size() > 2 && options.has("T")) {
+      return call.misused("extra operand '" + operands.get(2) + "'");
+    } else if (operands.size() > 2 && !isDirectory(files, target)) {
+      ToolOptions.require(call.isGnu(), "several sources for a target that is no directory");
+      return Operands.each(call, List.of(target), "target '%s'", files::requireDirectory);
+    }
+    return Operands.each(
         call,
-        operands.subList(0, operands.size() - 1),
-        source -> {
-          String to = options.has("T") ? target : destination(files, source, target);
-          // If both have the same content, the answer to the question changes nothing.
-          boolean isSame = !move && files.isFile(to) && files.text(to).equals(files.text(source));
-          ToolOptions.require(
-              !options.has("i") || !files.exists(to) || isSame, "the question of -i");
-          ToolOptions.require(
-              !options.has("v") || move || !files.isDirectory(source), "-v for a directory");
-          SortedMap<String, String> entries = read(files, source, move || options.has("r"), move);
-          FileUtilities.check(
-              !UnixPaths.isIn(files.resolve(to), files.resolve(source)),
-              "copy",
-              source,
-              "it would be put into itself");
-          FileUtilities.check(
-              !move || !files.isDirectory(to) || files.names(to).isEmpty(),
-              "move to",
-              to,
-              "Directory not empty");
-          write(files, to, entries);
-          if (move) {
-            files.remove(source);
-          }
-          call.print(
-              options.has("v")
-                  ? "%s'%s' -> '%s'\n".formatted(move ? "renamed " : "", source, to)
-                  : "");
-        });
+        sources,
+        "%s",
+        source -> copy(source, options.has("T") ? target : destination(files, source, target)));
+  }
+
+  private void copy(String source, String to) {
+    String renames = "can't rename '%s'";
+    Operands.attempt(
+        call.wording("cannot stat '%s'", move ? renames : "can't stat '%s'"),
+        source,
+        () -> files.require(source));
+    boolean directory = files.isDirectory(source);
+    ToolOptions.require(
+        call.isGnu() || !directory || !files.resolve(to).equals(files.resolve(source)),
+        "putting " + source + " into itself");
+    ToolOptions.require(!files.isBehindFile(to), "a path through a file");
+    Operands.check(
+        !directory || move || options.has("r") || options.has("a"),
+        call.wording("-r not specified; omitting directory '%s'", "omitting directory '%s'")
+            .formatted(source));
+    requireRoom(source, to, directory);
+    ToolOptions.require(!options.has("v") || move || !directory, "-v for a directory");
+    SortedMap<String, String> entries = read(files, source, true, move);
+    var times = new TreeMap<String, Long>();
+    if (move || options.has("p") || options.has("a")) {
+      entries.keySet().forEach(path -> times.put(to + path, files.modifiedNanos(source + path)));
+    }
+    String creates = directory ? "cannot create directory '%s'" : "cannot create regular file '%s'";
+    if (move) {
+      Operands.attempt(
+          call.wording("cannot move '%%s' to '%s'".formatted(to.replace("%", "%%")), renames),
+          source,
+          () -> write(files, to, entries));
+      files.remove(source);
+    } else {
+      Operands.attempt(
+          call.wording(creates, directory ? "can't create directory '%s'" : "can't create '%s'"),
+          to,
+          () -> write(files, to, entries));
+    }
+    times.forEach(files::modifiedNanos);
+    call.print(
+        options.has("v")
+            ? "%s'%s' -> '%s'\n".formatted(move && call.isGnu() ? "renamed " : "", source, to)
+            : "");
+  }
+
+  /** Checks what is at the target. The rare conflicts have many wordings, and are left out. */
+  private void requireRoom(String source, String to, boolean directory) {
+    boolean same = files.resolve(to).equals(files.resolve(source));
+    Operands.check(
+        !same || (move && !call.isGnu()), "'%s' and '%s' are the same file".formatted(source, to));
+    ToolOptions.require(
+        !UnixPaths.isIn(files.resolve(to), files.resolve(source)),
+        "putting " + source + " into itself");
+    if (!files.isTaken(to)) {
+      ToolOptions.require(directory || !to.endsWith("/"), "a file as the directory " + to);
+      return;
+    }
+    if (directory != files.isDirectory(to)) {
+      ToolOptions.require(call.isGnu(), "a file and a directory with the name " + to);
+      throw new FileAccessException(
+          directory
+              ? "cannot overwrite non-directory '%s' with directory '%s'".formatted(to, source)
+              : "cannot overwrite directory '%s' with non-directory".formatted(to));
+    }
+    // If both have the same content, the answer to the question changes nothing.
+    ToolOptions.require(
+        !options.has("i") || (!move && !directory && files.text(to).equals(files.text(source))),
+        "the question of -i");
+    Operands.check(
+        !move || !directory || files.names(to).isEmpty(),
+        call.wording("cannot move '%s' to '%s'", "can't rename '%s'").formatted(source, to)
+            + ": Directory not empty");
+  }
+
+  private static boolean isDirectory(FileTree files, String path) {
+    return files.isTaken(path) && files.isDirectory(path);
   }
 
   /** Returns the path of a copy. An existing directory as target receives it. */
   public static String destination(FileTree files, String source, String target) {
-    String name = source.replaceFirst("/+$", "").replaceFirst(".*/", "");
-    return files.isDirectory(target) ? target.replaceFirst("/*$", "/") + name : target;
+    return isDirectory(files, target) ? Operands.join(target, Operands.baseName(source)) : target;
   }
 
   /**
@@ -81,12 +163,10 @@ public final class Copy {
 
   private static SortedMap<String, String> read(
       FileTree files, String source, boolean recursive, boolean move) {
-    FileUtilities.requireFound(files.exists(source), "stat", source);
+    files.require(source);
     var entries = new TreeMap<String, String>();
     if (files.isDirectory(source)) {
-      if (!recursive) {
-        throw new FileAccessException("-r not specified; omitting directory '" + source + "'");
-      }
+      Operands.check(recursive, source + ": not a regular file");
       entries.put("/", "");
     }
     int length = files.resolve(source).replaceFirst("/$", "").length();
@@ -97,7 +177,7 @@ public final class Copy {
 
   /** Writes the result of {@link #read} to a path. */
   public static void write(FileTree files, String to, SortedMap<String, String> entries) {
-    FileUtilities.requireFound(files.isDirectory(to + "/.."), "create", to);
+    files.requireParent(to);
     entries.forEach((path, content) -> {
       if (!path.isEmpty()) {
         FileUtilities.makeDirectories(files, to + path.substring(0, path.lastIndexOf('/')));

@@ -13,99 +13,128 @@ import java.util.function.Consumer;
 final class FileUtilities {
   private FileUtilities() {}
 
-  /** Works on each operand. One that fails does not stop the others, and makes the status 1. */
-  static int each(ProgramCall call, List<String> operands, Consumer<String> work) {
-    int status = operands.isEmpty() ? call.fail("missing operand") : 0;
-    for (String operand : operands) {
-      try {
-        work.accept(operand);
-      } catch (FileAccessException denied) {
-        status = call.fail(denied.getMessage());
-      }
-    }
-    return status;
-  }
-
-  static void check(boolean holds, String action, String path, String reason) {
-    if (!holds) {
-      throw new FileAccessException("cannot %s '%s': %s".formatted(action, path, reason));
-    }
-  }
-
-  static void requireFound(boolean found, String action, String path) {
-    check(found, action, path, "No such file or directory");
-  }
-
   static int cat(ProgramCall call) {
-    List<String> names = new ToolOptions(call.arguments(), "").operands();
-    return each(call, names.isEmpty() ? List.of("-") : names, name -> call.print(call.read(name)));
+    return Operands.read(
+        call,
+        call.options("").operands(),
+        call.wording("%s", "can't open '%s'"),
+        call.wording("%s", "read error") + ": Is a directory",
+        (name, text) -> call.print(text));
   }
 
   static int tee(ProgramCall call) {
-    var options = new ToolOptions(call.arguments(), "a,append");
+    ToolOptions options = call.options("a,append");
     String text = call.input();
-    call.print(text);
     var kind = options.has("a") ? FileChange.Kind.APPEND : FileChange.Kind.WRITE;
-    return options.operands().isEmpty()
-        ? 0
-        : each(call, options.operands(), path -> call.files().write(kind, path, text));
+    call.print(text);
+    return Operands.each(
+        call,
+        options.operands(),
+        "%s",
+        path -> {
+          if (path.matches("/dev/std(out|err)")) {
+            (path.endsWith("out")
+                    ? (Consumer<String>) call::print
+                    : (Consumer<String>) call::printError)
+                .accept(text);
+          } else {
+            call.files().write(kind, path, text);
+          }
+        });
   }
 
   static int touch(ProgramCall call) {
-    return each(
+    List<String> paths = call.options("").operands();
+    if (paths.isEmpty()) {
+      return call.misused("missing file operand");
+    }
+    FileTree files = call.files();
+    return Operands.each(
         call,
-        new ToolOptions(call.arguments(), "").operands(),
+        paths,
+        call.wording("cannot touch '%s'", "%s"),
         path -> {
-          if (!call.files().exists(path)) {
-            requireFound(call.files().isDirectory(path + "/.."), "touch", path);
-            call.files().write(FileChange.Kind.WRITE, path, "");
+          if (files.isTaken(path) && files.isDirectory(path)) {
+            files.modifiedNanos(path, call.nowNanos());
+          } else {
+            if (path.endsWith("/")) {
+              Operands.attempt(
+                  call.wording("setting times of '%s'", "%s"),
+                  path,
+                  () -> {
+                    ToolOptions.require(call.isGnu(), "a new file whose name ends with a slash");
+                    files.require(path);
+                  });
+            }
+            files.write(FileChange.Kind.APPEND, path, "");
           }
         });
   }
 
   static int mkdir(ProgramCall call) {
-    var options = new ToolOptions(call.arguments(), "p,parents v,verbose");
-    FileTree files = call.files();
-    return each(
+    ToolOptions options = call.options("p,parents v,verbose m,mode=");
+    ToolOptions.require(
+        options.text("m").orElse("0").matches("[0-7]{1,4}"), "a mode that is no number");
+    if (options.operands().isEmpty()) {
+      return call.misused("missing operand");
+    } else if (options.has("m") && call.isTyped()) {
+      call.note("-m changes nothing, because files have no mode here");
+    }
+    return Operands.each(
         call,
         options.operands(),
+        "%s",
         path -> {
-          check(
-              !files.exists(path) || (options.has("p") && files.isDirectory(path)),
-              "create directory",
-              path,
-              "File exists");
-          requireFound(
-              !path.isEmpty() && (options.has("p") || files.isDirectory(path + "/..")),
-              "create directory",
-              path);
-          ToolOptions.require(
-              !options.has("v") || files.isDirectory(path + "/.."), "-v for several levels");
-          call.print(
-              options.has("v") && !files.exists(path)
-                  ? "mkdir: created directory '" + path + "'\n"
-                  : "");
-          makeDirectories(files, path);
+          for (int slash = path.indexOf('/', 1);
+              options.has("p") && slash > 0 && slash < path.length() - 1;
+              slash = path.indexOf('/', slash + 1)) {
+            makeDirectory(call, options, path.substring(0, slash + (call.isGnu() ? 0 : 1)), false);
+          }
+          makeDirectory(call, options, path, true);
+        });
+  }
+
+  private static void makeDirectory(
+      ProgramCall call, ToolOptions options, String path, boolean last) {
+    FileTree files = call.files();
+    String plain = files.resolve(path);
+    Operands.attempt(
+        call.wording("cannot create directory ‘%s’", "can't create directory '%s'"),
+        path,
+        () -> {
+          if (!files.isTaken(plain)) {
+            files.requireParent(path);
+            files.makeDirectory(path);
+            call.print(
+                options.has("v")
+                    ? call.wording("mkdir: created directory '%s'\n", "created directory: '%s'\n")
+                        .formatted(path)
+                    : "");
+          } else if (!options.has("p") || files.isFile(plain)) {
+            throw new FileAccessException(
+                path, last ? "File exists" : FileAccessException.NOT_A_DIRECTORY);
+          }
         });
   }
 
   /** Creates a directory and its parents, each with an entry of its own. */
   static void makeDirectories(FileTree files, String path) {
     var missing = new ArrayDeque<String>();
-    for (String next = files.resolve(path);
-        !files.isDirectory(next);
-        next = files.resolve(next + "/..")) {
-      check(!files.isFile(next), "create directory", path, "Not a directory");
+    String next = files.resolve(path);
+    for (; !files.isTaken(next); next = files.resolve(next + "/..")) {
       missing.push(next);
     }
+    files.requireDirectory(next);
     missing.forEach(files::makeDirectory);
   }
 
   static int mktemp(ProgramCall call) {
-    var options = new ToolOptions(call.arguments(), "d");
+    ToolOptions options = call.options("d");
     options.operands(0, 0);
-    String path = "/tmp/tmp.%010d".formatted(call.files().names("/tmp").size());
-    while (call.files().exists(path)) {
+    String path =
+        call.wording("/tmp/tmp.%010d", "/tmp/tmp.%06d")
+            .formatted(call.files().knownNames("/tmp").size());
+    while (call.files().isTaken(path)) {
       path += "x";
     }
     if (options.has("d")) {
@@ -118,35 +147,52 @@ final class FileUtilities {
   }
 
   static int remove(ProgramCall call) {
-    var options = new ToolOptions(call.arguments(), "r,R,recursive f,force v,verbose");
-    if (options.has("f") && options.operands().isEmpty()) {
-      return 0;
+    ToolOptions options = call.options("r,R,recursive f,force v,verbose");
+    if (options.operands().isEmpty() && !options.has("f")) {
+      return call.misused("missing operand");
     }
-    return each(
+    return Operands.each(
         call,
         options.operands(),
-        path -> {
-          boolean found = call.files().exists(path);
-          requireFound(found || options.has("f"), "remove", path);
-          if (!found) {
-            return;
-          }
-          boolean directory = call.files().isDirectory(path);
-          check(options.has("r") || !directory, "remove", path, "Is a directory");
-          check(!("/" + path).matches(".*/\\.\\.?/*|/+"), "remove", path, "it is '.', '..' or '/'");
-          ToolOptions.require(!options.has("v") || !directory, "-v for a directory");
-          call.files().remove(path);
-          call.print(options.has("v") ? "removed '" + path + "'\n" : "");
-        });
+        call.wording("cannot remove '%s'", "can't remove '%s'"),
+        path -> remove(call, options, path));
+  }
+
+  private static void remove(ProgramCall call, ToolOptions options, String path) {
+    FileTree files = call.files();
+    if (options.has("f") && !files.isTaken(path)) {
+      ToolOptions.require(call.isGnu() || !files.isBehindFile(path), "a path through a file");
+      // Whether or not the image has it, it is gone afterwards.
+      if (files.lookUp(path) == FileTree.Presence.UNKNOWN) {
+        files.remove(path);
+      }
+      return;
+    }
+    Operands.attempt(
+        call.wording(
+            "cannot remove '%s'",
+            files.isBehindFile(path) ? "can't stat '%s'" : "can't remove '%s'"),
+        path,
+        () -> files.require(path));
+    boolean directory = files.isDirectory(path);
+    Operands.check(
+        options.has("r") || !directory,
+        call.wording("cannot remove '%s': Is a directory", "'%s' is a directory")
+            .formatted(call.isGnu() ? path : path.replaceFirst("(?<=.)/$", "")));
+    ToolOptions.require(!("/" + path).matches(".*/\\.\\.?/*|/+"), "removing '.', '..' or '/'");
+    ToolOptions.require(!options.has("v") || !directory, "-v for a directory");
+    files.remove(path);
+    call.print(options.has("v") ? "removed '" + path + "'\n" : "");
   }
 
   /** Runs {@code chmod} or {@code chown}, which runbooks need before they use a file. */
   static int changeAttributes(ProgramCall call) {
-    List<String> operands = new ToolOptions(call.arguments(), "R").operands(2, Integer.MAX_VALUE);
+    List<String> operands = call.options("R").operands(2, Integer.MAX_VALUE);
     call.note(call.name() + " changes nothing, because files have no owner and no mode here");
-    return each(
+    return Operands.each(
         call,
         operands.subList(1, operands.size()),
-        path -> requireFound(call.files().exists(path), "access", path));
+        call.wording("cannot access '%s'", "%s"),
+        call.files()::require);
   }
 }

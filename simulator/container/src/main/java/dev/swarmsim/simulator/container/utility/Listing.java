@@ -1,23 +1,30 @@
 package dev.swarmsim.simulator.container.utility;
 
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.container.shell.ChargedText;
 import dev.swarmsim.simulator.container.shell.FileTree;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
-/** {@code ls}, with one name in each line. */
+/** {@code ls}, with one name in each line. Files have the usual mode and owner. */
 final class Listing {
-  private static final int TROUBLE = 2;
-  private static final int BLOCK_BYTES = 4096;
+  static final int BLOCK_BYTES = 4096;
+
+  /** An older file is shown with its year, and not with its time of day. */
+  private static final long HALF_A_YEAR_NANOS = 182L * 86_400 * 1_000_000_000;
 
   private final ProgramCall call;
+  private final FileTree files;
   private final ToolOptions options;
+  private final ChargedText text;
 
   private Listing(ProgramCall call) {
     this.call = call;
-    this.options = new ToolOptions(call.arguments(), "1 a,all A d l h color");
+    this.files = call.files();
+    this.options = call.options("1 a,all A d l h p r t R color");
+    this.text = call.newText();
   }
 
   static int run(ProgramCall call) {
@@ -25,77 +32,109 @@ final class Listing {
   }
 
   private int list() {
-    FileTree files = call.files();
-    List<String> paths =
-        options.operands().isEmpty() ? List.of(".") : options.operands().stream().sorted().toList();
+    ToolOptions.require(!options.has("a") || !options.has("A"), "-a with -A");
+    List<String> paths = options.operands().isEmpty() ? List.of(".") : options.operands();
     int status =
-        FileUtilities.each(
-            call, paths, path -> FileUtilities.requireFound(files.exists(path), "access", path));
-    if (options.has("l")) {
-      call.note(
-          "files have no mode, owner or time here, and none is a link, so -l shows usual values and"
-              + " the present time");
-    }
-    var sections = new ArrayList<String>();
+        Operands.each(call, paths, call.wording("cannot access '%s'", "%s"), files::require);
+    List<String> found = sorted("", paths.stream().filter(files::exists).toList());
     List<String> plain =
-        paths.stream()
-            .filter(path -> options.has("d") ? files.exists(path) : files.isFile(path))
-            .toList();
-    if (!plain.isEmpty()) {
-      sections.add(rows("", plain));
-    }
-    for (String path : paths) {
-      if (!plain.contains(path) && files.exists(path)) {
-        sections.add((paths.size() > 1 ? path + ":\n" : "") + directory(path));
-      }
-    }
-    call.print(String.join("\n", sections));
-    return status == 0 ? 0 : TROUBLE;
+        found.stream().filter(path -> options.has("d") || files.isFile(path)).toList();
+    rows("", plain);
+    // BusyBox counts only the operands that exist.
+    boolean titled = options.has("R") || (call.isGnu() ? paths : found).size() > 1;
+    found.stream().filter(path -> !plain.contains(path)).forEach(path -> directory(path, titled));
+    call.print(text.toString());
+    return call.isGnu() ? 2 * status : status;
   }
 
-  private String directory(String path) {
-    var names = new ArrayList<>(options.has("a") ? List.of(".", "..") : List.<String>of());
-    names.addAll(call.files().names(path));
+  private List<String> sorted(String directory, List<String> names) {
+    Comparator<String> order = Comparator.naturalOrder();
+    if (options.has("t")) {
+      // BusyBox compares whole seconds.
+      long unit = call.isGnu() ? 1 : 1_000_000_000;
+      order =
+          Comparator.<String>comparingLong(
+                  name -> -Math.floorDiv(files.modifiedNanos(directory + name), unit))
+              .thenComparing(order);
+    }
+    return names.stream().sorted(options.has("r") ? order.reversed() : order).toList();
+  }
+
+  private void directory(String path, boolean titled) {
+    if (titled) {
+      text.add(text.isEmpty() ? "" : "\n").line(path + ":");
+    }
+    var names =
+        new ArrayList<>(
+            call.isRedirected() && !call.isOnMachine()
+                ? files.names(path)
+                : files.namesInPart(path));
+    if (options.has("a")) {
+      names.addAll(List.of(".", ".."));
+    }
     names.removeIf(name -> name.startsWith(".") && !options.has("a") && !options.has("A"));
-    long blocks =
-        names.stream()
-            .mapToLong(name -> Math.ceilDiv(sizeBytes(path + "/" + name), BLOCK_BYTES))
-            .sum();
-    String total =
-        options.has("h") ? size(blocks * BLOCK_BYTES) : Long.toString(blocks * BLOCK_BYTES / 1024);
-    return (options.has("l") ? "total " + total + "\n" : "") + rows(path + "/", names);
-  }
-
-  private String rows(String directory, List<String> names) {
-    int width =
-        names.stream().mapToInt(name -> size(sizeBytes(directory + name)).length()).max().orElse(1);
-    String time = Utilities.formatTime("%b %e %H:%M", call.machine().nowNanos());
-    var rows = new StringBuilder();
-    for (String name : names) {
-      if (options.has("l")) {
-        String mode = call.files().isFile(directory + name) ? "-rw-r--r-- 1" : "drwxr-xr-x 2";
-        rows.append(
-            ("%s root root %" + width + "s %s ")
-                .formatted(mode, size(sizeBytes(directory + name)), time));
-      }
-      rows.append(name).append('\n');
+    String prefix = Operands.join(path, "");
+    if (options.has("l")) {
+      long bytes = names.stream().mapToLong(name -> usedBytes(files, prefix + name)).sum();
+      text.line("total " + (options.has("h") ? size(call, bytes) : Long.toString(bytes / 1024)));
     }
-    return rows.toString();
+    List<String> shown = sorted(prefix, names);
+    rows(prefix, shown);
+    for (String name : options.has("R") ? shown : List.<String>of()) {
+      if (!name.matches("\\.\\.?") && files.isDirectory(prefix + name)) {
+        directory(prefix + name, true);
+      }
+    }
   }
 
-  private long sizeBytes(String path) {
-    return call.files().text(path).map(FileContent::sizeBytes).orElse((long) BLOCK_BYTES);
+  private void rows(String directory, List<String> names) {
+    int width =
+        options.has("l")
+            ? names.stream().mapToInt(name -> size(directory + name).length()).max().orElse(1)
+            : 0;
+    for (String name : names) {
+      String path = directory + name;
+      if (options.has("l")) {
+        boolean file = files.isFile(path);
+        long timeNanos = files.modifiedNanos(path);
+        text.add(
+            call.wording("%s %s root root %" + width + "s %s ", "%s %4s root     root     %9s %s ")
+                .formatted(
+                    file ? "-rw-r--r--" : "drwxr-xr-x",
+                    file ? 1 : 2,
+                    size(path),
+                    Dates.format(
+                        call.nowNanos() - timeNanos < HALF_A_YEAR_NANOS
+                            ? "%b %e %H:%M"
+                            : "%b %e  %Y",
+                        timeNanos)));
+      }
+      text.line(options.has("p") && files.isDirectory(path) ? name + "/" : name);
+    }
   }
 
-  private String size(long bytes) {
-    if (!options.has("h") || bytes < 1024) {
+  private String size(String path) {
+    long bytes = files.sizeBytes(path).orElse(BLOCK_BYTES);
+    return options.has("h") ? size(call, bytes) : Long.toString(bytes);
+  }
+
+  /** Returns the room of a file or a directory itself on a disk with the usual blocks. */
+  static long usedBytes(FileTree files, String path) {
+    return Math.ceilDiv(files.sizeBytes(path).orElse(BLOCK_BYTES), BLOCK_BYTES) * BLOCK_BYTES;
+  }
+
+  /** Returns a size as {@code -h} shows it. GNU rounds up, and BusyBox to the nearest tenth. */
+  static String size(ProgramCall call, long bytes) {
+    if (bytes < 1024) {
       return Long.toString(bytes);
     }
-    long unit = bytes < 1 << 20 ? 1 << 10 : 1 << 20;
-    long tenths = Math.ceilDiv(10 * bytes, unit);
-    return (tenths < 100
+    int power = (63 - Long.numberOfLeadingZeros(bytes)) / 10;
+    long unit = 1L << (10 * power);
+    long tenths = call.isGnu() ? Math.ceilDiv(10 * bytes, unit) : (10 * bytes + unit / 2) / unit;
+    String number =
+        tenths < 100 || !call.isGnu()
             ? tenths / 10 + "." + tenths % 10
-            : Long.toString(Math.ceilDiv(bytes, unit)))
-        + (unit == 1 << 10 ? "K" : "M");
+            : Long.toString(Math.ceilDiv(bytes, unit));
+    return number + "KMGTPE".charAt(power - 1);
   }
 }

@@ -1,11 +1,13 @@
 package dev.swarmsim.simulator.container.utility;
 
 import dev.swarmsim.simulator.container.files.FileChange;
+import dev.swarmsim.simulator.container.shell.ChargedText;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs {@code sed} on files or standard input; {@link SedScript} has its commands. */
 final class Sed {
@@ -25,32 +27,40 @@ final class Sed {
         words.add(others);
       }
     }
-    var options = new ToolOptions(words, "n,quiet E,r,regexp-extended e,expression=");
+    ToolOptions options = call.options(words, "n,quiet E,r,regexp-extended e,expression=", false);
     List<String> operands = options.operands(options.has("e") ? 0 : 1, Integer.MAX_VALUE);
     List<String> files = operands.subList(options.has("e") ? 0 : 1, operands.size());
     String text = options.has("e") ? String.join("\n", options.all("e")) : operands.getFirst();
-    var script = new SedScript(text, options.has("E"), options.has("n"));
+    var script = new SedScript(call, text, options.has("E"), options.has("n"));
     if (files.isEmpty() && suffix.isPresent()) {
       return call.fail("no input files");
     }
-    var all = new StringBuilder();
+    ToolOptions.require(
+        files.stream().noneMatch(path -> Operands.isDirectory(call, path)), "a directory as input");
+    ChargedText all = call.newText();
+    var open = new AtomicBoolean();
     Optional<String> backup = suffix;
     int status =
-        FileUtilities.each(
+        Operands.read(
             call,
-            files.isEmpty() ? List.of("-") : files,
-            path -> {
-              String content = ProgramCall.requireText(call.read(path));
-              if (backup.isEmpty()) {
-                all.append(all.isEmpty() || all.charAt(all.length() - 1) == '\n' ? "" : "\n")
-                    .append(content);
-                return;
+            files,
+            call.wording("can't read %s", "%s"),
+            "",
+            (path, content) -> {
+              if (backup.isEmpty() && !content.isEmpty()) {
+                all.add(open.getAndSet(!content.endsWith("\n")) ? "\n" : "")
+                    .add(ProgramCall.requireText(content));
+              } else if (backup.isPresent()) {
+                String changed = script.apply(content);
+                ToolOptions.require(call.isGnu() || !script.hasQuit(), "q with -i");
+                call.files().write(FileChange.Kind.WRITE, path + backup.get(), content);
+                call.files().write(FileChange.Kind.WRITE, path, changed);
               }
-              String changed = script.apply(content);
-              call.files().write(FileChange.Kind.WRITE, path + backup.get(), content);
-              call.files().write(FileChange.Kind.WRITE, path, changed);
             });
     call.print(script.apply(all.toString()));
-    return 2 * status;
+    // After q, the real program does not open the remaining files.
+    ToolOptions.require(
+        status == 0 || !script.hasQuit() || backup.isPresent(), "q with a missing file");
+    return call.isGnu() ? 2 * status : status;
   }
 }

@@ -1,15 +1,17 @@
 package dev.swarmsim.simulator.container.utility;
 
 import dev.swarmsim.simulator.bounded.GoRegexp;
+import dev.swarmsim.simulator.container.shell.ChargedText;
+import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.Escapes;
 import dev.swarmsim.simulator.container.tool.PosixRegexp;
-import dev.swarmsim.simulator.container.tool.TextFilter;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -22,12 +24,12 @@ import java.util.regex.Pattern;
  */
 final class SedScript {
   private static final int MAX_SCRIPT_CHARACTERS = 10_000;
-  private static final int MAX_TEXT_CHARACTERS = 1 << 24;
+
   private static final int MAX_COMMANDS = 50;
 
   /** The state of one run over a text. */
   private static final class Run {
-    private final StringBuilder output = new StringBuilder();
+    private final ChargedText output;
     private final StringBuilder appended = new StringBuilder();
 
     /** The line in which each open range began, by the position of its command. */
@@ -38,7 +40,30 @@ final class SedScript {
     private boolean last;
     private boolean deleted;
     private boolean quits;
+
+    /** Whether the input's last line has no line feed. */
+    private boolean unterminated;
+
+    /** Whether such a line was written last. Any further output ends it first. */
+    private boolean open;
+
+    Run(ChargedText output) {
+      this.output = output;
+    }
+
+    void write(String text) {
+      output.add(open && !text.isEmpty() ? "\n" : "").add(text);
+      open &= text.isEmpty();
+    }
+
+    void writeLine() {
+      output.add(open ? "\n" : "").add(line);
+      open = last && unterminated;
+      output.add(open ? "" : "\n");
+    }
   }
+
+  private final ProgramCall call;
 
   private final String text;
   private final boolean extended;
@@ -46,8 +71,10 @@ final class SedScript {
   private final List<Consumer<Run>> commands;
   private int at;
   private int count;
+  private boolean hasQuit;
 
-  SedScript(String text, boolean extended, boolean quiet) {
+  SedScript(ProgramCall call, String text, boolean extended, boolean quiet) {
+    this.call = call;
     ToolOptions.require(text.length() <= MAX_SCRIPT_CHARACTERS, "a script of this length");
     this.text = text;
     this.extended = extended;
@@ -57,40 +84,33 @@ final class SedScript {
   }
 
   String apply(String input) {
-    var run = new Run();
-    List<String> lines = new TextFilter.Input("", input).lines();
+    var run = new Run(call.newText());
+    run.unterminated = !input.endsWith("\n");
+    List<String> lines = call.lines(input);
     for (int i = 0; i < lines.size() && !run.quits; i++) {
       run.line = lines.get(i);
       run.number++;
       run.last = i + 1 == lines.size();
       run.deleted = false;
-      int before = run.output.length();
       perform(commands, run);
       if (!run.deleted && !quiet) {
-        run.output.append(run.line).append('\n');
+        run.writeLine();
       }
-      if (run.last
-          && !input.endsWith("\n")
-          && run.appended.isEmpty()
-          && !run.deleted
-          && run.output.length() > before) {
-        run.output.setLength(run.output.length() - 1);
-      }
-      limited(run.output.append(run.appended));
+      run.write(run.appended.toString());
       run.appended.setLength(0);
     }
+    hasQuit |= run.quits;
     return run.output.toString();
+  }
+
+  boolean hasQuit() {
+    return hasQuit;
   }
 
   private static void perform(List<Consumer<Run>> block, Run run) {
     for (int i = 0; i < block.size() && !run.deleted && !run.quits; i++) {
       block.get(i).accept(run);
     }
-  }
-
-  private static void limited(StringBuilder written) {
-    ToolOptions.require(
-        written.length() <= MAX_TEXT_CHARACTERS, "more than 16 Mi characters of output");
   }
 
   private void require(boolean supported) {
@@ -169,13 +189,13 @@ final class SedScript {
     return switch (letter) {
       case "s" -> substitution();
       case "d" -> run -> run.deleted = true;
-      case "p" -> run -> run.output.append(run.line).append('\n');
+      case "p" -> Run::writeLine;
       case "q" -> run -> run.quits = true;
       case "a" -> run -> run.appended.append(lines);
-      case "i" -> run -> run.output.append(lines);
+      case "i" -> run -> run.write(lines);
       case "c" ->
           run -> {
-            run.output.append(run.ranges.containsKey(id) ? "" : lines);
+            run.write(run.ranges.containsKey(id) ? "" : lines);
             run.deleted = true;
           };
       default -> {
@@ -239,20 +259,28 @@ final class SedScript {
     List<Function<List<String>, String>> replacement = replacement(written, pattern.groupCount());
     int first = flags.matches(".*\\d.*") ? Integer.parseInt(flags.replaceAll("\\D", "")) - 1 : 0;
     return run -> {
-      List<GoRegexp.Match> matches = pattern.findAll(run.line);
-      if (matches.size() <= first) {
-        return;
+      ChargedText line = call.newText();
+      var from = new AtomicInteger();
+      var seen = new AtomicInteger();
+      pattern.forEachMatch(
+          run.line,
+          match -> {
+            if (seen.getAndIncrement() < first) {
+              return true;
+            }
+            line.add(
+                run.line.substring(
+                    from.getAndSet(match.start() + match.groups().getFirst().length()),
+                    match.start()));
+            replacement.forEach(part -> line.add(part.apply(match.groups())));
+            return flags.contains("g");
+          });
+      if (seen.get() > first) {
+        run.line = line.add(run.line.substring(from.get())).toString();
+        if (flags.contains("p")) {
+          run.writeLine();
+        }
       }
-      var line = new StringBuilder();
-      int from = 0;
-      for (GoRegexp.Match match :
-          matches.subList(first, flags.contains("g") ? matches.size() : first + 1)) {
-        line.append(run.line, from, match.start());
-        replacement.forEach(part -> limited(line.append(part.apply(match.groups()))));
-        from = match.start() + match.groups().getFirst().length();
-      }
-      run.line = line.append(run.line, from, run.line.length()).toString();
-      run.output.append(flags.contains("p") ? run.line + "\n" : "");
     };
   }
 

@@ -2,29 +2,40 @@ package dev.swarmsim.simulator.container.utility;
 
 import dev.swarmsim.simulator.archive.ArchiveBudget;
 import dev.swarmsim.simulator.archive.ArchiveException;
+import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.archive.Tar;
 import dev.swarmsim.simulator.container.files.FileChange;
-import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.shell.FileAccessException;
+import dev.swarmsim.simulator.container.shell.FileTree;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code tar}, which packs, lists and unpacks. With {@code -z} the archive is not compressed. */
 final class TarUtility {
-  private static final int FATAL = 2;
+  private static final String NOT_TEXT = "swarmsim copies only UTF-8 text";
+  private static final String FAILED = "Exiting with failure status due to previous errors";
+  private static final String FATAL = "Error is not recoverable: exiting now";
 
   private final ProgramCall call;
+  private final FileTree files;
   private final ToolOptions options;
   private final String archive;
   private final String directory;
+  private final Map<String, String> packed = new LinkedHashMap<>();
+  private final Map<String, Long> times = new TreeMap<>();
 
   private TarUtility(ProgramCall call) {
     this.call = call;
+    this.files = call.files();
     var words = new ArrayList<>(call.arguments());
     // In the old style the first word has no dash, and its letter f may stand anywhere.
     if (!words.isEmpty() && words.getFirst().matches("[a-zA-BD-Z]+")) {
@@ -32,7 +43,8 @@ final class TarUtility {
       words.set(0, "-" + letters.replace("f", "") + (letters.contains("f") ? "f" : ""));
     }
     options =
-        new ToolOptions(words, "c,create x,extract t,list z,gzip v,verbose p f,file= C,directory=");
+        call.options(
+            words, "c,create x,extract t,list z,gzip v,verbose m p f,file= C,directory=", false);
     ToolOptions.require(
         Stream.of("c", "x", "t").filter(options::has).count() == 1,
         "a call without one of -c, -x and -t");
@@ -44,59 +56,129 @@ final class TarUtility {
   static int run(ProgramCall call) {
     var tar = new TarUtility(call);
     try {
-      FileUtilities.requireFound(call.files().isDirectory(tar.directory), "open", tar.directory);
-      if (tar.options.has("c")) {
-        return tar.pack();
-      }
-      tar.unpack();
-      return 0;
+      return tar.options.has("c") ? tar.pack() : tar.unpack();
     } catch (FileAccessException | ArchiveException failed) {
       call.fail(failed.getMessage());
-      return FATAL;
+      return call.isGnu() ? 1 + call.fail(FATAL) : 1;
     }
+  }
+
+  private void enterDirectory() {
+    Operands.attempt(
+        call.wording("%s: Cannot open", "can't change directory to '%s'"),
+        call.isGnu() ? directory.replaceFirst("(?<=.)/$", "") : directory,
+        () -> files.requireDirectory(directory));
   }
 
   /** A member that is missing does not keep the others from being packed. */
   private int pack() {
-    var packed = new TreeMap<String, String>();
-    var names = new StringBuilder();
+    enterDirectory();
     int status =
-        FileUtilities.each(
-            call, options.operands(1, Integer.MAX_VALUE), source -> add(source, packed, names));
-    packed.remove("//");
-    String verbose = options.has("v") ? names.toString() : "";
+        Operands.each(
+            call,
+            options.operands(1, Integer.MAX_VALUE),
+            call.wording("%s: Cannot stat", "%s"),
+            this::add);
+    String content = Tar.write(packed, times::get);
+    String names =
+        options.has("v")
+            ? packed.keySet().stream()
+                .map(path -> path.substring(1) + "\n")
+                .collect(Collectors.joining())
+            : "";
     if (archive.equals("-")) {
-      call.printError(verbose);
-      call.print(Tar.write(packed));
+      call.printError(names);
+      call.print(call.isOnMachine() || call.isRedirected() ? content : asText(content));
     } else {
-      call.print(verbose);
-      call.files().write(FileChange.Kind.WRITE, archive, Tar.write(packed));
+      call.print(names);
+      Operands.attempt(
+          call.wording("%s: Cannot open", "can't open '%s'"),
+          archive,
+          () -> files.write(FileChange.Kind.WRITE, archive, content));
     }
-    return status == 0 ? 0 : FATAL;
+    return status == 0
+        ? 0
+        : call.isGnu()
+            ? 1 + call.fail(FAILED)
+            : call.fail("error exit delayed from previous errors");
   }
 
-  private void add(String source, Map<String, String> packed, StringBuilder names) {
-    String name = source.replaceFirst("/+$", "");
-    if (source.startsWith("/")) {
-      call.fail("Removing leading `/' from member names");
+  /** The streams of a container carry text, as for {@code kubectl cp}. */
+  private String asText(String content) {
+    ToolOptions.require(
+        packed.values().stream().allMatch(FileContent::isText), NOT_TEXT + "; any other file");
+    return new String(FileContent.bytes(content), StandardCharsets.UTF_8);
+  }
+
+  private void add(String source) {
+    String path = source.startsWith("/") ? source : directory + "/" + source;
+    String name = source.replaceAll("^/+|/+$", "");
+    ToolOptions.require(!("/" + name + "/").contains("/../"), "a member with ..");
+    if (source.startsWith("/") && packed.isEmpty()) {
+      call.fail(
+          call.wording(
+              "Removing leading `/' from member names", "removing leading '/' from member names"));
     }
-    Copy.read(call.files(), source.startsWith("/") ? source : directory + "/" + source, true)
-        .forEach((path, content) -> {
-          packed.put(
-              UnixPaths.resolve("/", name + path) + (path.endsWith("/") ? "/" : ""), content);
-          names.append(name).append(path).append('\n');
+    Copy.read(files, path, true)
+        .forEach((rest, content) -> {
+          // The real programs store a second copy as a link.
+          ToolOptions.require(
+              packed.put("/" + name + rest, content) == null, "a file that is named twice");
+          times.put("/" + name + rest, files.modifiedNanos(path + rest));
         });
   }
 
-  private void unpack() {
+  private int unpack() {
     options.operands(0, 0);
-    ToolOptions.require(!options.has("t") || !options.has("v"), "-v with -t");
-    SortedMap<String, String> entries = Tar.read(call.read(archive), ArchiveBudget.FILES);
+    var read = new StringBuilder();
+    ToolOptions.require(!Operands.isDirectory(call, archive), "a directory as the archive");
+    Operands.attempt(
+        call.wording("%s: Cannot open", "can't open '%s'"),
+        archive,
+        () -> read.append(call.read(archive)));
+    enterDirectory();
+    String content = read.toString();
+    if (FileContent.isText(content)) {
+      ToolOptions.require(content.indexOf('\uFFFD') < 0, NOT_TEXT + "; any other file");
+      if (content.indexOf('\0') < 0) {
+        return rejectText(content);
+      }
+      // The input of an exec is read in lines, which adds a line break to the archive's last zeros.
+      content = FileContent.of(content.stripTrailing().getBytes(StandardCharsets.UTF_8));
+    }
+    SortedMap<String, String> entries = Tar.read(content, ArchiveBudget.FILES);
+    List<Tar.Member> members = Tar.list(content);
     if (options.has("t") || options.has("v")) {
-      entries.keySet().forEach(path -> call.print(path.substring(1) + "\n"));
+      members.forEach(member -> call.print(row(member)));
     }
     if (options.has("x")) {
-      Copy.write(call.files(), directory + "/.", entries);
+      Copy.write(files, directory + "/.", entries);
+      members.stream()
+          .filter(member -> !options.has("m"))
+          .forEach(member ->
+              files.modifiedNanos(directory + "/" + member.name(), member.modifiedNanos()));
     }
+    return 0;
+  }
+
+  private int rejectText(String content) {
+    if (!call.isGnu()) {
+      return call.fail("short read");
+    }
+    ToolOptions.require(!options.has("z") && !content.isEmpty(), "an archive that is none");
+    call.fail("This does not look like a tar archive");
+    return 1 + call.fail(FAILED);
+  }
+
+  private String row(Tar.Member member) {
+    if (!options.has("t") || !options.has("v")) {
+      return member.name() + "\n";
+    }
+    return "%s root/root %9s %s %s\n"
+        .formatted(
+            member.name().endsWith("/") ? "drwxr-xr-x" : "-rw-r--r--",
+            member.sizeBytes(),
+            Dates.format(call.wording("%F %H:%M", "%F %T"), member.modifiedNanos()),
+            member.name());
   }
 }

@@ -28,7 +28,8 @@ final class Tr {
   private Tr() {}
 
   static int run(ProgramCall call) {
-    var options = new ToolOptions(call.arguments(), "d,delete s,squeeze-repeats c,complement");
+    ToolOptions options =
+        call.options(call.arguments(), "d,delete s,squeeze-repeats c,complement", true);
     boolean deletes = options.has("d");
     List<String> sets =
         options.operands(deletes == options.has("s") ? 2 : 1, deletes && !options.has("s") ? 1 : 2);

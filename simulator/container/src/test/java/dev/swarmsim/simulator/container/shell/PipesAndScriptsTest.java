@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.container.files.MountTable;
+import dev.swarmsim.simulator.container.utility.Utilities;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +28,7 @@ class PipesAndScriptsTest {
               "#!/bin/sh\necho $# $1\nexec \"$@\"\n",
               "/app/self",
               "#!/bin/sh\nself"),
-          0);
+          Utilities.ANY_IMAGE);
 
   private static String output(Shell shell) {
     return shell.lines().stream().map(Printed::text).collect(Collectors.joining(","));
@@ -79,18 +79,7 @@ class PipesAndScriptsTest {
 
   @Test
   void errorAfterAWaitEndsItsWholeCommand() {
-    var exec =
-        new ProcessContext(
-            "h",
-            Map.of(),
-            Map.of(),
-            0,
-            List.of(),
-            StandardInput.NONE,
-            true,
-            MountTable.NONE,
-            "/",
-            1);
+    var exec = new ProcessContext("h", Map.of(), Map.of(), Utilities.ANY_IMAGE);
     Script script = ShellReader.read("echo a $(sleep 1) $((1/0)); echo $?");
     Shell stepped = Shell.evaluate(script, exec, 0, NEVER);
 
@@ -165,6 +154,6 @@ class PipesAndScriptsTest {
             NEVER,
             NEVER);
     assertFalse(shell.ended());
-    assertEquals(112, TimeUnit.NANOSECONDS.toSeconds(shell.nanos()));
+    assertEquals(84, TimeUnit.NANOSECONDS.toSeconds(shell.nanos()));
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.container.utility.Utilities;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +15,8 @@ final class ShellTest {
   private static final long SECOND = 1_000_000_000L;
   private static final long FOR_EVER = Long.MAX_VALUE;
   private static final ProcessContext AROUND =
-      new ProcessContext("h-1", Map.of("NAME", "web"), Map.of("/run/secrets/s", "hush"), 0);
+      new ProcessContext(
+          "h-1", Map.of("NAME", "web"), Map.of("/run/secrets/s", "hush"), Utilities.ANY_IMAGE);
 
   @Test
   void loopPrintsAsOftenAsItsSleepsAllow() {

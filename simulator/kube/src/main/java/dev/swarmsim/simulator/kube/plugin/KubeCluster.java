@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.cluster.ClusterOption;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.ListableObjects;
+import dev.swarmsim.simulator.cluster.ListeningPort;
 import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.cluster.MachineAccess;
 import dev.swarmsim.simulator.cluster.PublishedPort;
@@ -26,6 +27,7 @@ import dev.swarmsim.simulator.cluster.reason.Diagnosis;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.explain.QuorumRepair;
 import dev.swarmsim.simulator.explain.Reasons;
+import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.host.ScenarioBehaviours;
 import dev.swarmsim.simulator.kube.KubeReplicas;
@@ -39,6 +41,7 @@ import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import dev.swarmsim.simulator.kube.repair.EtcdRepair;
 import dev.swarmsim.simulator.kube.tools.ContainerTools;
+import dev.swarmsim.simulator.kube.tools.DaemonPorts;
 import dev.swarmsim.simulator.kube.tools.KubeadmSystem;
 import dev.swarmsim.simulator.kube.tools.ToolClient;
 import dev.swarmsim.simulator.machine.Bootstrap;
@@ -218,6 +221,16 @@ public final class KubeCluster implements SimCluster {
             platform.network().outside(),
             Optional.empty(),
             software.node(node).kubeadm().map(own -> new KubeadmSystem(software, node))));
+  }
+
+  @Override
+  public Optional<ContainerRuntime> containers(String node) {
+    return Optional.of(software.node(node).host().containers());
+  }
+
+  @Override
+  public List<ListeningPort> listeners(String node) {
+    return DaemonPorts.of(software.node(node));
   }
 
   @Override

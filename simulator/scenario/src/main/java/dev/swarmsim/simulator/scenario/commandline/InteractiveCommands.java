@@ -14,4 +14,9 @@ public final class InteractiveCommands {
   public static boolean includes(List<String> command) {
     return ALL.matcher(String.join(" ", command)).matches();
   }
+
+  /** Returns whether a command is a shell that reads its commands from the terminal. */
+  public static boolean isShell(List<String> command) {
+    return String.join(" ", command).matches("(\\S*/)?(ba|a)?sh( -[il]+)?");
+  }
 }

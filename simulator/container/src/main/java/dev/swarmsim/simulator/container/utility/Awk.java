@@ -1,6 +1,12 @@
-package dev.swarmsim.simulator.container.tool;
+package dev.swarmsim.simulator.container.utility;
 
 import dev.swarmsim.simulator.bounded.GoRegexp;
+import dev.swarmsim.simulator.container.shell.ChargedText;
+import dev.swarmsim.simulator.container.shell.FileAccessException;
+import dev.swarmsim.simulator.container.shell.ProgramCall;
+import dev.swarmsim.simulator.container.tool.Escapes;
+import dev.swarmsim.simulator.container.tool.PosixRegexp;
+import dev.swarmsim.simulator.container.tool.ToolOptions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -8,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -21,7 +28,7 @@ import java.util.regex.Pattern;
  * joins fields, strings, whole numbers, {@code NF}, {@code NR} and the variables of {@code -v}.
  * Anything else is unsupported.
  */
-public final class Awk {
+final class Awk {
 
   private static final Pattern TOKEN =
       Pattern.compile(
@@ -32,7 +39,6 @@ public final class Awk {
   private static final String OPERAND = "\".+|\\$?\\w+|\\$\\(.+";
   private static final String WHOLE = "0|[1-9]\\d{0,8}";
   private static final int MAX_PROGRAM_CHARACTERS = 2_000;
-  private static final int MAX_OUTPUT_CHARACTERS = 1 << 24;
 
   /** A text, which compares as a number if it looks like one and was not written as a string. */
   private record Value(String text, boolean numeric) {
@@ -53,12 +59,18 @@ public final class Awk {
 
   /** The state of one run over an input. */
   private static final class Run {
-    private final StringBuilder output = new StringBuilder();
+    private final ProgramCall call;
+    private final ChargedText output;
     private String line = "";
     private List<String> fields = List.of();
     private int number;
     private int status;
     private boolean exited;
+
+    Run(ProgramCall call) {
+      this.call = call;
+      this.output = call.newText();
+    }
 
     String field(int index) {
       return index == 0 ? line : index <= fields.size() ? fields.get(index - 1) : "";
@@ -108,43 +120,61 @@ public final class Awk {
         readRule();
       }
     }
-    // With only BEGIN, awk reads no input, but a filter waits for it.
-    ToolOptions.require(!atLine.isEmpty() || !atEnd.isEmpty(), program);
   }
 
-  /** Parses the arguments, or throws {@link UnsupportedArgumentsException}. */
-  public static TextFilter parse(List<String> words) {
-    var options = new ToolOptions(words, "F= v=");
+  static int run(ProgramCall call) {
+    ToolOptions options = call.options("F= v=");
     List<String> files = options.operands(1, Integer.MAX_VALUE).stream().skip(1).toList();
     files.forEach(name -> ToolOptions.require(!name.matches("\\w+=.*"), "the assignment " + name));
-    return new TextFilter(files, 2, new Awk(options)::run);
+    return new Awk(options).run(call, files.isEmpty() ? List.of("-") : files);
   }
 
-  private TextFilter.Output run(List<TextFilter.Input> inputs) {
-    var run = new Run();
+  private int run(ProgramCall call, List<String> files) {
+    var run = new Run(call);
     run.perform(atBegin);
-    for (var lines = TextFilter.lines(inputs).iterator(); lines.hasNext() && !run.exited; ) {
-      run.line = lines.next();
-      run.fields = split(run.line);
-      run.number++;
-      run.perform(atLine);
-    }
-    run.perform(atEnd);
-    return new TextFilter.Output(run.output.toString(), run.status);
-  }
-
-  private List<String> split(String line) {
-    String text = atBlanks ? line.strip() : line;
-    var fields = new ArrayList<String>();
-    int from = 0;
-    for (GoRegexp.Match match : separator.findAll(text)) {
-      if (!match.groups().getFirst().isEmpty()) {
-        fields.add(text.substring(from, match.start()));
-        from = match.start() + match.groups().getFirst().length();
+    // With only BEGIN, awk reads no input.
+    for (String file : atLine.isEmpty() && atEnd.isEmpty() ? List.<String>of() : files) {
+      if (run.exited) {
+        break;
+      }
+      ToolOptions.require(!Operands.isDirectory(call, file), "a directory as input");
+      String content;
+      try {
+        content = call.read(file);
+      } catch (FileAccessException denied) {
+        call.print(run.output.toString());
+        // Debian's awk is mawk.
+        call.fail(call.wording("cannot open %s (%s)", "%s: %s").formatted(file, denied.reason()));
+        return call.isGnu() ? 2 : 1;
+      }
+      for (var lines = call.lines(content).iterator(); lines.hasNext() && !run.exited; ) {
+        run.line = lines.next();
+        run.fields = split(run.line, call);
+        run.number++;
+        run.perform(atLine);
       }
     }
-    fields.add(text.substring(from));
-    return text.isEmpty() ? List.of() : fields;
+    run.perform(atEnd);
+    call.print(run.output.toString());
+    return run.status;
+  }
+
+  private List<String> split(String line, ProgramCall call) {
+    String text = atBlanks ? line.strip() : line;
+    ChargedText marked = call.newText();
+    var from = new AtomicInteger();
+    separator.forEachMatch(
+        text,
+        match -> {
+          int length = match.groups().getFirst().length();
+          if (length > 0) {
+            marked.line(text.substring(from.getAndSet(match.start() + length), match.start()));
+          }
+          return true;
+        });
+    return text.isEmpty()
+        ? List.of()
+        : call.split(marked.add(text.substring(from.get())).toString(), '\n');
   }
 
   private boolean sees(String pattern) {
@@ -213,25 +243,17 @@ public final class Awk {
 
   private static Predicate<Run> printing(List<Function<Run, Value>> values) {
     return run -> {
-      append(run.output, values.isEmpty() ? run.line : joined(values, " ", run));
-      run.output.append('\n');
+      run.output.line(values.isEmpty() ? run.line : joined(values, " ", run));
       return true;
     };
   }
 
   private static String joined(List<Function<Run, Value>> values, String between, Run run) {
-    var text = new StringBuilder();
+    ChargedText text = run.call.newText();
     for (int i = 0; i < values.size(); i++) {
-      append(text.append(i == 0 ? "" : between), values.get(i).apply(run).text());
+      text.add(i == 0 ? "" : between).add(values.get(i).apply(run).text());
     }
     return text.toString();
-  }
-
-  private static void append(StringBuilder text, String more) {
-    if (text.length() + more.length() > MAX_OUTPUT_CHARACTERS) {
-      throw new IllegalArgumentException("awk: swarmsim allows 16 Mi characters of output");
-    }
-    text.append(more);
   }
 
   private Predicate<Run> condition() {

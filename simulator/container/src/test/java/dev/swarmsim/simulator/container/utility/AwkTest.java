@@ -1,9 +1,8 @@
-package dev.swarmsim.simulator.container.tool;
+package dev.swarmsim.simulator.container.utility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.util.List;
+import dev.swarmsim.simulator.container.shell.ShellLine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,18 +28,12 @@ class AwkTest {
           """)
   void programSelectsAndPrints(String program, String lines, int status) {
     assertEquals(
-        new TextFilter.Output(lines.replace(',', '\n'), status),
-        Awk.parse(List.of(program)).function().apply(input(INPUT)));
+        new TestMachine.Ended(status, lines.replace(',', '\n'), ""), awk("'" + program + "'"));
   }
 
   @Test
   void optionsSetTheSeparatorAndVariables() {
-    assertEquals(
-        "y\n",
-        Awk.parse(List.of("-F:", "-v", "key=x", "$1==key{print $2}"))
-            .function()
-            .apply(input(INPUT))
-            .text());
+    assertEquals("y\n", awk("-F: -v key=x '$1==key{print $2}'").out());
   }
 
   @ParameterizedTest
@@ -52,22 +45,23 @@ class AwkTest {
         "{print length}",
         "{print",
         "/a/,/b/",
-        "BEGIN{print 1}",
         "{printf \"a\"}",
         "!$1"
       })
   void otherProgramIsUnsupported(String program) {
-    assertThrows(UnsupportedArgumentsException.class, () -> Awk.parse(List.of(program)));
+    assertEquals(ShellLine.NOT_SIMULATED, awk("'" + program + "'").status());
   }
 
   @Test
   void outputIsBounded() {
-    TextFilter filter = Awk.parse(List.of("{print" + " $0".repeat(600) + "}"));
-    assertThrows(
-        IllegalArgumentException.class, () -> filter.function().apply(input("x".repeat(1 << 20))));
+    TestMachine.Ended ended =
+        new TestMachine().run("seq 200000 | tr -d '\\n' | awk '{print" + " $0".repeat(600) + "}'");
+
+    assertEquals(ShellLine.NOT_SIMULATED, ended.status());
+    assertEquals("", ended.out());
   }
 
-  private static List<TextFilter.Input> input(String text) {
-    return List.of(new TextFilter.Input("-", text));
+  private static TestMachine.Ended awk(String arguments) {
+    return new TestMachine().run("printf %%s '%s' | awk %s".formatted(INPUT, arguments));
   }
 }
