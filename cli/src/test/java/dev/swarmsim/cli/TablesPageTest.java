@@ -92,9 +92,9 @@ final class TablesPageTest {
         "Builtins",
         old ->
             Stream.of(
-                row("built into the shell", names("Builtins.SHELL_BUILTINS")),
-                row("programs", names("Builtins.PROGRAMS")),
-                row("text filters", names("TextFilters.ALL")),
+                row("built into the shell", names("Builtins.OF_THE_SHELL")),
+                row("shells and tests", names("Builtins.PROGRAMS")),
+                row("utilities", names("Utilities.ALL")),
                 row("network tools", names("NetworkTools.ALL"))));
   }
 

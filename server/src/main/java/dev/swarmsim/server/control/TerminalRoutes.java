@@ -162,6 +162,7 @@ public final class TerminalRoutes {
         SimulationControlApi.node(request, stage, SimulationControlApi.firstServer(stage));
     ClusterTerminal.Names names = stage.commands().terminal().names(stage.nodeName(node));
     return new JsonObject()
+        .put("container", stage.commands().terminal().container(stage.nodeName(node)).orElse(""))
         .put("directory", names.directory())
         .put("paths", names.paths())
         .put("aliases", names.aliases());

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.engine.RegistryLogin;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandConsole;
 import dev.swarmsim.simulator.machine.ConsoleClient;
+import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
@@ -110,6 +111,16 @@ public record EngineClient(
     @Override
     public void lacks(Gap gap) {
       console.lacks(gap);
+    }
+
+    @Override
+    public boolean canEnter() {
+      return console.canEnter();
+    }
+
+    @Override
+    public void enter(ContainerLogin login) {
+      console.enter(login);
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.settings.StartChecks;
 import dev.swarmsim.simulator.container.shell.MachineProgram;
 import dev.swarmsim.simulator.container.shell.SystemView;
-import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.container.utility.Utilities;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +25,14 @@ record ContainerSystem(Processes container, long startedNanos, boolean isMain)
   }
 
   @Override
-  public Dialect dialect() {
+  public Toolset toolset() {
     ImageProgram program = container.program();
     if (StartChecks.isBusyBox(program.image())) {
       boolean mayHaveGnu =
           !isMain && program.repository().equals("alpine") && container.mayHaveInstalledPackages();
-      return mayHaveGnu ? Dialect.UNKNOWN : Dialect.BUSYBOX;
+      return mayHaveGnu ? Toolset.UNKNOWN : Toolset.BUSYBOX;
     }
-    return program.extendsDebian() ? Dialect.GNU : Dialect.UNKNOWN;
+    return program.extendsDebian() ? Toolset.GNU : Toolset.UNKNOWN;
   }
 
   @Override

@@ -63,7 +63,8 @@ public final class EnteredContainer implements FileStore {
             StandardInput.NONE,
             ProcessContexts.FIRST_CHILD_PID,
             system),
-        ProgramRules.ofExec(ProgramRule.Role.USER, processes, Map.of()));
+        ProgramRules.ofExec(ProgramRule.Role.USER, processes, Map.of()),
+        plan.command().getFirst().endsWith("bash"));
   }
 
   public ContainerNetwork network() {

@@ -230,13 +230,7 @@ final class Processes {
             shell
                 .gap()
                 .or(() ->
-                    shell
-                        .assumption()
-                        .map(unknown ->
-                            new Gap(
-                                "the container needs "
-                                    + unknown
-                                    + ", which is not simulated, and was assumed to succeed"))));
+                    shell.assumption().map(unknown -> new Gap("swarmsim cannot run " + unknown))));
   }
 
   /** Returns whether the main process counts as a server from its first unknown command on. */

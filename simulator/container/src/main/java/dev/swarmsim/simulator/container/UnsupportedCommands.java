@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 final class UnsupportedCommands {
   private static final Pattern UTILITY =
       Pattern.compile(
-          "(/usr)?(/s?bin/)?(apk|apt|apt-get|df|diff|free|groups|gzip|ifconfig|ln|md5sum|netstat"
+          "(/usr)?(/s?bin/)?(apk|apt|apt-get|df|diff|du|free|groups|gzip|ifconfig|ln|md5sum|netstat"
               + "|nproc|readlink|rmdir|sha256sum|stat|tty|uname|uptime)");
 
   /** Implemented commands whose arguments can name any program, or make them run forever. */

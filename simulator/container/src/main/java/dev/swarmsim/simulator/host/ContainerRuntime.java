@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.host;
 
 import dev.swarmsim.scheduler.allocator.Subnet;
+import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.container.ImageStore;
 import dev.swarmsim.simulator.engine.Container;
@@ -223,5 +224,19 @@ public final class ContainerRuntime {
     standalone.wipe();
     volumes.wipe();
     platform.files().removeAll("/");
+  }
+
+  /**
+   * Returns the TCP ports that its containers publish on the machine. Internal: not a supported
+   * API.
+   */
+  public List<ListeningPort> proxyPorts() {
+    return active().stream()
+        .flatMap(container -> container.hostPorts().stream())
+        .filter(port -> port.getProtocol() == PortConfig.Protocol.TCP)
+        .map(port ->
+            new ListeningPort(
+                Container.addressesOf(port).getFirst(), port.getPublishedPort(), "docker-proxy"))
+        .toList();
   }
 }

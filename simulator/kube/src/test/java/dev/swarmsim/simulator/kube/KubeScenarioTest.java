@@ -300,9 +300,9 @@ class KubeScenarioTest {
         """
         steps:
           - {at: 5s, kubectl: "run late --image shop/app --command -- sh -c 'sleep 15; serve'"}
-          - {at: 5s, kubectl: run short --image busybox --restart Never -- ps}
+          - {at: 5s, kubectl: run short --image busybox --restart Never -- df}
           - {at: 40s, explain: late, shows: "the program serve, and assumes that it keeps running"}
-          - {at: 40s, explain: short, shows: "the program ps, and assumes that it succeeds"}
+          - {at: 40s, explain: short, shows: "the program df, and assumes that it succeeds"}
         """);
   }
 

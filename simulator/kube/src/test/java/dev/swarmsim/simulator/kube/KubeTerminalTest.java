@@ -205,7 +205,7 @@ class KubeTerminalTest {
       strings = {
         "kubectl top pods",
         "etcdctl lease list",
-        "kubectl run t --rm -i --restart=Never --image busybox -- sh -c 'test -z \"$(ps)\"'",
+        "kubectl run t --rm -i --restart=Never --image busybox -- sh -c 'test -z \"$(df)\"'",
         "kubectl apply -f https://example.com/a.yaml",
         "kubectl exec deploy/web -- nginx -t",
         "kubectl exec deploy/web -- sh -c 'nginx -t; echo after'",
@@ -218,6 +218,26 @@ class KubeTerminalTest {
 
     assertEquals(125, result.exitCode());
     assertEquals("", result.stdout());
+  }
+
+  @Test
+  void runOpensAShellInAPodAndRemovesItAtExit() {
+    out(WEB + "; kubectl expose deploy web --port 80");
+
+    out("kubectl run box --rm -it --restart=Never --image busybox -- sh");
+    assertEquals("box\nServer:\t\t10.96.0.10\n", out("hostname; nslookup web | head -1"));
+
+    assertTrue(out("exit").contains("deleted"));
+    assertEquals("cp1\n", out("kubectl get pod box 2>/dev/null || hostname"));
+  }
+
+  @Test
+  void execOpensAShellInAPodOfAnotherMachine() {
+    out(WEB);
+
+    out("kubectl exec -it deploy/web -- sh\necho note > /tmp/n\nexit");
+
+    assertEquals("note\n", out("kubectl exec deploy/web -- cat /tmp/n"));
   }
 
   @Test

@@ -311,8 +311,8 @@ class KubectlConsoleTest {
   @Test
   void whatCannotWorkIsRejectedWithARemedy() {
     assertContains("`kubectl describe node`", kubectl("top pod"));
-    assertContains("no interactive terminal", kubectl("exec -it web -- /bin/sh"));
-    assertContains("no interactive terminal", kubectl("run -it web --image=busybox"));
+    assertContains("can type only into sh or bash", kubectl("exec -it web -- /bin/sh"));
+    assertContains("can type only into sh or bash", kubectl("run -it web --image=busybox"));
     assertContains("`kubectl patch` or `kubectl apply`", withoutConsole("edit deploy/web"));
     assertContains("--watch only in the shell", withoutConsole("get pods -w"));
   }

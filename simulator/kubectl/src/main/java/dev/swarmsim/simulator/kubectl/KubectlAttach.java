@@ -5,8 +5,10 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.machine.CommandConsole;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -60,13 +62,34 @@ final class KubectlAttach {
               + " --stdin, or --tty)",
           "run");
     } else if (attaches) {
-      KubectlStreams.rejectInteractive(run, command);
+      KubectlStreams.rejectInteractive(run, commandOf(command, line.text("image")));
     }
     return attaches;
   }
 
+  /** The base images run a shell by default. */
+  private static List<String> commandOf(List<String> given, String image) {
+    boolean base = image.matches("(alpine|busybox|debian|ubuntu)(:.*)?");
+    return given.isEmpty() && base
+        ? List.of(image.matches("(alpine|busybox).*") ? "sh" : "bash")
+        : given;
+  }
+
   /** Prints the output of a new pod until its container ends. Then deletes it, for {@code --rm}. */
   static CompletableFuture<Void> toNewPod(KubectlRun run, Tree created) {
+    Tree container = created.trees("spec.containers").getFirst();
+    List<String> command =
+        commandOf(
+            container.texts(container.has("command") ? "command" : "args"),
+            container.text("image"));
+    Optional<CommandConsole> entering = run.entering(command);
+    if (entering.isPresent()) {
+      return await(run, created, KubectlAttach::hasStarted)
+          .thenAccept(pod ->
+              entering
+                  .get()
+                  .enter(KubectlStreams.login(run, pod, pod.name(), command.getFirst(), true)));
+    }
     CompletableFuture<Void> ended =
         run.each(
             List.of(created),

@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandConsole;
+import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
 import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -128,6 +129,12 @@ final class KubectlRun {
     // A step of kubectl has no terminal.
     console.ifPresent(CommandConsole::usesShell);
     return console.isPresent() && console.get().input().isEmpty();
+  }
+
+  /** Returns the console if a command with {@code -i} moves its terminal into a container. */
+  Optional<CommandConsole> entering(List<String> command) {
+    return console.filter(
+        own -> line.flag("stdin") && InteractiveCommands.isShell(command) && own.canEnter());
   }
 
   /** Returns the console, or rejects a command or flag that cannot work without one. */

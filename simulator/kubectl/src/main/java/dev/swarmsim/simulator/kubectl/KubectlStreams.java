@@ -8,6 +8,8 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.machine.CommandConsole;
+import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
 import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
@@ -125,11 +127,14 @@ final class KubectlStreams {
 
   /** Rejects a command that would read from the terminal. An empty one is the image's own. */
   static void rejectInteractive(KubectlRun run, List<String> command) {
-    if (run.line().flag("stdin") && run.readsTerminal() && InteractiveCommands.includes(command)) {
+    if (run.line().flag("stdin")
+        && run.readsTerminal()
+        && run.entering(command).isEmpty()
+        && InteractiveCommands.includes(command)) {
       throw KubectlException.lacking(
-          "swarmsim's built-in kubectl has no interactive terminal in a container; run one command"
-              + " with `kubectl exec POD -- COMMAND`, or, if it has a shell, pipe the input into"
-              + " `kubectl "
+          "swarmsim's built-in kubectl can type only into sh or bash in a container; run one"
+              + " command with `kubectl exec POD -- COMMAND`, or, if it has a shell, pipe the input"
+              + " into `kubectl "
               + run.line().command().name()
               + " -i`");
     }
@@ -161,15 +166,38 @@ final class KubectlStreams {
             run.printError(
                 "Unable to use a TTY - input is not a terminal or the right kind of file");
           }
-          return stream(
-              run,
-              pod,
-              container(run, pod, line.text("container")),
-              "exec",
-              Tree.of("command", line.trailing(), "stdin", line.flag("stdin")),
-              line.stdin(),
-              run::write);
+          String container = container(run, pod, line.text("container"));
+          Optional<CommandConsole> entering = run.entering(line.trailing());
+          String shell = line.trailing().getFirst();
+          Tree options =
+              Tree.of(
+                  "command",
+                  entering.isPresent() ? ContainerLogin.trial(shell) : line.trailing(),
+                  "stdin",
+                  line.flag("stdin"));
+          return stream(run, pod, container, "exec", options, line.stdin(), run::write)
+              .thenRun(() ->
+                  entering.ifPresent(
+                      console -> console.enter(login(run, pod, container, shell, false))));
         });
+  }
+
+  /** Returns the request to enter a container. With {@code --rm}, its pod is deleted afterwards. */
+  static ContainerLogin login(
+      KubectlRun run, Tree pod, String container, String shell, boolean isMain) {
+    return new ContainerLogin(
+        Pods.node(pod),
+        StreamTargets.containerId(pod, container, false, false),
+        pod.name(),
+        shell,
+        List.of(),
+        "",
+        "",
+        isMain,
+        List.of("kubectl", "exec", "-n", pod.namespace(), pod.name(), "--"),
+        isMain && run.line().flag("rm")
+            ? List.of("kubectl", "delete", "pod", "-n", pod.namespace(), pod.name())
+            : List.of());
   }
 
   /**
@@ -287,6 +315,7 @@ final class KubectlStreams {
 
                     @Override
                     public void lacked(Gap gap) {
+                      run.printError("swarmsim: " + gap.sentence());
                       run.lacks(gap);
                     }
 

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.machine;
 
+import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
@@ -76,4 +77,12 @@ public interface CommandConsole {
    *     java.io.UncheckedIOException} if there is no editor, as in a scenario
    */
   CompletableFuture<Optional<String>> edit(String name, String text);
+
+  /** Returns whether the command is typed in a terminal, which it can move into a container. */
+  default boolean canEnter() {
+    return false;
+  }
+
+  /** Moves the terminal into a container, once the command has ended with success. */
+  default void enter(ContainerLogin login) {}
 }

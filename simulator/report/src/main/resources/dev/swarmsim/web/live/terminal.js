@@ -32,6 +32,8 @@ export class Terminal {
   #line = new CommandInput(text => this.type(text), () => this.#interrupt());
   input = this.#line.element;
   #node = /** @type {HTMLSelectElement} */ (element("docker-node"));
+  /** @type {Map<string, string>} the container that each machine's terminal has entered, or an empty text */
+  #entered = new Map();
   #output = element("output");
   /** @type {Set<Running>} */
   #running = new Set();
@@ -202,7 +204,7 @@ export class Terminal {
       this.#line.set(text);
       return {ok: false, status: 0, text: ""};
     }
-    const reply = await this.execute(`${node}$ ${text.trimEnd()}`, running => {
+    const reply = await this.execute(`${this.#entered.get(node) ? `${this.#entered.get(node)}#` : `${node}$`} ${text.trimEnd()}`, running => {
       this.#attend(running, send, node, id);
       return send("POST", `shell?on=${encodeURIComponent(node)}&id=${id}`, text);
     });
@@ -264,7 +266,10 @@ export class Terminal {
   /** Fetches the files and aliases of the chosen machine, for completion. */
   async #fetchNames() {
     const node = this.#node.value, {ok, text} = await this.#get(`shell?on=${encodeURIComponent(node)}`);
-    if (ok && node === this.#node.value) this.#line.know(JSON.parse(text));
+    if (!ok) return;
+    const names = JSON.parse(text);
+    this.#entered.set(node, names.container);
+    if (node === this.#node.value) this.#line.know(names);
   }
 
   /**

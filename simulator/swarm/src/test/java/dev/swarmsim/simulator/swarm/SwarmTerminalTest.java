@@ -100,11 +100,90 @@ printf 'm1\\nm2\\n' | while read n; do docker node inspect $n -f '{{.Description
     out("w1", "docker run -d --name box alpine sleep 99");
 
     assertEquals("hi", out("w1", "docker exec -it box echo hi").strip());
-    for (String command : List.of("exec -it box sh", "run -it alpine", "system prune")) {
+    for (String command :
+        List.of("exec -it box cat", "run -it nginx", "exec -it box sh | cat", "system prune")) {
       Result result = run("w1", "docker " + command);
       assertTrue(
           result.exitCode() == 125 && result.stderr().contains("the terminal"), result.output());
     }
+  }
+
+  @Test
+  void execMovesTheTerminalIntoAContainerUntilExit() {
+    out("w1", "docker run -d --name web -h inside -e COLOUR=blue -p 8080:80 nginx");
+
+    out("w1", "docker exec -it -w /usr/share/nginx web bash");
+    out("w1", "cd html; echo $COLOUR {a,b} > index.html");
+    assertEquals("inside\nblue a b\n", out("w1", "hostname; curl -s localhost"));
+    assertEquals(127, run("w1", "docker ps").exitCode());
+    assertEquals(3, run("w1", "exit 3").exitCode());
+
+    assertEquals("w1\nblue a b\n", out("w1", "hostname; curl -s localhost:8080"));
+  }
+
+  @Test
+  void pastedBlockEntersAndLeavesANewContainer() {
+    String script =
+        """
+        docker run -it --name box alpine
+        touch /made
+        ps | awk '$1 == 1 {print $4}'
+        exit
+        docker diff box
+        docker ps -a --format '{{.State}}'
+        """;
+
+    assertEquals("/bin/sh\nA /made\nexited\n", out("w1", script));
+  }
+
+  @Test
+  void lineForAContainerThatHasEndedDoesNotRunOnTheMachine() {
+    out("w1", "docker run -d --name box alpine sleep 5; docker exec -it box sh");
+    out("m1", "sleep 10");
+
+    assertEquals(1, run("w1", "touch here").exitCode());
+    assertEquals("w1\na.txt\n", out("w1", "hostname; ls"));
+  }
+
+  @Test
+  void shellThatTheImageLacksIsNotEntered() {
+    out("w1", "docker run -d --name box alpine sleep 99");
+
+    assertEquals(126, run("w1", "docker exec -it box bash").exitCode());
+    assertEquals("w1\n", out("w1", "hostname"));
+  }
+
+  @Test
+  void socketsAreThoseOfTheRunningDaemon() {
+    out("m1", WEB + "; ssh w1 docker run -d -p 81:80 nginx");
+    String ports = "ss -Htln | awk '{print $4}' | xargs";
+
+    assertEquals("*:2377 *:7946 *:8080\n", out("m1", ports));
+    assertEquals("0.0.0.0:81 *:7946 *:8080\n", out("w1", ports));
+    assertEquals("\n", out("m2", "systemctl stop docker; " + ports));
+  }
+
+  @Test
+  void filesKeepTheirTimesThroughAMoveAndAnArchive() {
+    out(
+        "m1",
+        "mkdir d e; touch d/z; sleep 120; touch d/a; sleep 120; mv d/z d/old; tar -cf t.tar d; tar"
+            + " -xf t.tar -C e");
+
+    assertEquals("a\nold\n", out("m1", "ls -t e/d"));
+    assertEquals(
+        out("m1", "ls -l d/a | awk '{print $8}'"),
+        out("m1", "tar -tvf t.tar | awk '/d.a$/ {print $5}'"));
+  }
+
+  @Test
+  void directoryOfDockerNamesTheContainers() {
+    String id = out("w1", "docker run -d nginx");
+
+    assertTrue(
+        out("w1", "ls /var/lib/docker").matches("(?s).*containers\nimage\n.*swarm\n.*volumes\n"));
+    assertEquals(id, out("w1", "ls /var/lib/docker/containers"));
+    assertRefused("not simulated", "w1", "cat /var/lib/docker/containers/*/config.v2.json");
   }
 
   @Test
@@ -347,17 +426,17 @@ docker info --format '{{.Swarm.LocalNodeState}}'\
     "paste -s, 127, it is not simulated",
     "docker compose up, 125, does not simulate",
     "docker -H m2 node ls, 125, does not simulate",
-    "docker run alpine sh -c 'ps 2> /dev/null; true', 125, no container runs ps",
+    "docker run alpine sh -c 'df 2> /dev/null; true', 125, may have the program df",
     "grep -q 10 /var/lib/docker/swarm/state.json, 125, is not simulated",
     "TZ=Asia/Tokyo date, 125, TZ=Asia/Tokyo",
     "echo a | LC_ALL=en_US.UTF-8 sort, 125, the locale",
-    "docker run nginx test -f /etc/nginx/nginx.conf, 125, may have /etc/nginx/nginx.conf",
-    "docker run -v /etc:/host alpine cat /host/passwd, 125, may have /etc",
-    "docker run alpine sh -c 'x=$(ps); echo $x', 125, no container runs ps",
-    "docker run nginx sh -c '[ -f /etc/nginx/nginx.conf ] || echo no', 125, may have /etc/nginx",
+    "docker run nginx test -f /etc/nginx/scgi_params, 125, may have /etc/nginx/scgi_params",
+    "docker run -v /etc:/host alpine cat /host/passwd, 125, may have /host/passwd",
+    "docker run alpine sh -c 'x=$(df); echo $x', 125, may have the program df",
+    "docker run nginx sh -c '[ -f /etc/nginx/scgi_params ] || echo no', 125, may have /etc/nginx",
     "docker login, 125, --password-stdin",
-    "docker run alpine ps, 125, ps: not found",
-    "docker run -it ubuntu bash, 125, cannot type into a container"
+    "docker run alpine df, 125, may have the program df",
+    "docker run -it ubuntu bash, 125, can type only into a shell"
   })
   void whatIsNotSimulatedEndsTheLineAlthoughItsErrorIsHidden(String text, int code, String why) {
     Result result = run("m1", text + " 2> /dev/null | wc -l; echo continued");
@@ -440,10 +519,10 @@ docker info --format '{{.Swarm.LocalNodeState}}'\
     Result result =
         run(
             "m1",
-            "systemctl stop docker; cd /var/lib/docker; mv swarm swarm.old; ls; mv swarm.old"
+            "systemctl stop docker; cd /var/lib/docker; mv swarm swarm.old; ls -d sw*; mv swarm.old"
                 + " swarm");
 
-    assertEquals("swarm.old\nvolumes\n", result.stdout());
+    assertEquals("swarm.old\n", result.stdout());
     assertEquals("", result.stderr());
     assertEquals("5\n", out("m1", "systemctl start docker; sleep 20; docker node ls -q | wc -l"));
   }

@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandConsole;
 import dev.swarmsim.simulator.machine.ConsoleClient;
+import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.wording.Gap;
 import java.io.IOException;
@@ -49,6 +50,7 @@ final class ClientProgram implements CommandConsole {
   private final StringBuilder stderr = new StringBuilder();
   private Optional<String> input = Optional.empty();
   private Optional<Gap> gap = Optional.empty();
+  private Optional<ContainerLogin> login = Optional.empty();
 
   private ClientProgram(ProgramCall call) {
     this.call = call;
@@ -87,9 +89,12 @@ final class ClientProgram implements CommandConsole {
   /** Ends the line if the client lacks something, as the shell does for its own programs. */
   private CompletableFuture<Integer> end(CommandClient.Result result) {
     if (gap.isEmpty() || result.exitCode() == ShellLine.INTERRUPTED) {
+      login
+          .filter(any -> result.exitCode() == 0)
+          .ifPresent(asked -> ContainerShell.enter(call, machine, asked));
       return CompletableFuture.completedFuture(result.exitCode());
     }
-    String lacking = gap.get().sentence();
+    String lacking = gap.get().sentence().replaceFirst("^swarmsim: ", "");
     boolean isShown =
         machine.line().output().stream().anyMatch(part -> part.text().contains(lacking));
     return call.endLine(
@@ -214,6 +219,17 @@ final class ClientProgram implements CommandConsole {
   @Override
   public void lacks(Gap found) {
     gap = gap.or(() -> Optional.of(found));
+  }
+
+  @Override
+  public boolean canEnter() {
+    return call.isInteractive() && !call.hasInput() && !call.isRedirected();
+  }
+
+  @Override
+  public void enter(ContainerLogin asked) {
+    machine.line().usedShell();
+    login = Optional.of(asked);
   }
 
   @Override

@@ -166,10 +166,16 @@ public final class ClusterTerminal implements ShellClient {
       problem = press(machine, text);
     } else if (running.size() == MAX_RUNNING) {
       problem = Optional.of(MAX_RUNNING + " lines are still running; end one with Ctrl-C");
+    } else if (logins(machine).container().filter(opened -> !opened.isAlive()).isPresent()) {
+      problem =
+          Optional.of(
+              "the container %s has ended, so this line did not run; the terminal is back on %s"
+                  .formatted(container(machine).orElseThrow(), machine));
+      var _ = logins(machine).logOut();
     } else {
       running.add(line);
       line.start(
-          new TerminalMachine(this, line, machine),
+          new TerminalMachine(this, line, machine).current(),
           () -> disks.values().stream().flatMap(own -> own.takeNotes().stream()).toList());
       return line;
     }
@@ -211,7 +217,19 @@ public final class ClusterTerminal implements ShellClient {
   public Names names(String machine) {
     ShellState state = logins(machine).current();
     return new Names(
-        state.directory(), files(machine).ownPaths().limit(500).toList(), state.aliases());
+        state.directory(),
+        logins(machine)
+            .container()
+            .map(opened -> opened.files().paths("/").stream())
+            .orElseGet(files(machine)::ownPaths)
+            .limit(500)
+            .toList(),
+        state.aliases());
+  }
+
+  /** Returns the name of the container that the terminal of a machine has entered. */
+  public Optional<String> container(String machine) {
+    return logins(machine).container().map(opened -> opened.login().name());
   }
 
   /** Returns whether a line waits for its editor. */

@@ -59,7 +59,7 @@ final class RemotePrograms {
       return call.spawn(target, state, ShellLine.read(call.input())).status();
     }
     String from = call.machine().name();
-    call.enter(target, () -> target.logins().logIn(state, from));
+    call.enter(target, () -> target.logins().logIn(state, from, Optional.empty()));
     return CompletableFuture.completedFuture(0);
   }
 

@@ -13,14 +13,15 @@ final class ShellLogins {
   private static final int MAX_LOGINS = 8;
 
   /** A shell, and the machine on which the user had been before. */
-  private record Login(ShellState state, Optional<String> from) {}
+  private record Login(
+      ShellState state, Optional<String> from, Optional<ContainerShell.Opened> container) {}
 
   private final String machine;
   private final Deque<Login> logins = new ArrayDeque<>();
 
   ShellLogins(String machine) {
     this.machine = machine;
-    logins.push(new Login(fresh(), Optional.empty()));
+    logins.push(new Login(fresh(), Optional.empty(), Optional.empty()));
   }
 
   /** Returns the variables with which a shell begins. */
@@ -59,9 +60,14 @@ final class ShellLogins {
     return logins.element().state();
   }
 
+  /** Returns the container in which the newest shell is. */
+  Optional<ContainerShell.Opened> container() {
+    return logins.element().container();
+  }
+
   /** Opens another shell. Of too many, the oldest is forgotten. */
-  void logIn(ShellState state, String from) {
-    logins.push(new Login(state, Optional.of(from)));
+  void logIn(ShellState state, String from, Optional<ContainerShell.Opened> container) {
+    logins.push(new Login(state, Optional.of(from), container));
     if (logins.size() > MAX_LOGINS) {
       logins.removeLast();
     }

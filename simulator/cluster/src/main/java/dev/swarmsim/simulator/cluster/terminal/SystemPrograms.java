@@ -1,15 +1,11 @@
 package dev.swarmsim.simulator.cluster.terminal;
 
-import dev.swarmsim.scheduler.model.PortConfig;
-import dev.swarmsim.simulator.cluster.ListeningPort;
 import dev.swarmsim.simulator.container.files.FileChange;
-import dev.swarmsim.simulator.container.shell.FileAccessException;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.ShellState;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
-import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.host.ContainerRuntime;
+import dev.swarmsim.simulator.host.ListeningPort;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,10 +58,8 @@ final class SystemPrograms {
   /** Opens a file in the editor of the page, which imitates neither vi nor nano. */
   static CompletableFuture<Integer> edit(ProgramCall call) {
     String path = new ToolOptions(call.arguments(), "").operands(1, 1).getFirst();
-    String text = call.files().exists(path) ? ProgramCall.requireText(call.read(path)) : "";
-    if (!call.files().isDirectory(path + "/..")) {
-      throw new FileAccessException(path + ": its directory does not exist");
-    }
+    String text = call.files().isTaken(path) ? ProgramCall.requireText(call.read(path)) : "";
+    call.files().requireParent(path);
     return TerminalMachine.of(call)
         .line()
         .edit(path, text)
@@ -86,21 +80,10 @@ final class SystemPrograms {
     ToolOptions.require(options.has("t") || !options.has("u"), "UDP");
     TerminalMachine machine = TerminalMachine.of(call);
     var ports = new ArrayList<>(machine.cluster().listeners(machine.name()));
-    for (Container container :
-        machine
-            .cluster()
-            .containers(machine.name())
-            .map(ContainerRuntime::active)
-            .orElse(List.of())) {
-      container.hostPorts().stream()
-          .filter(port -> port.getProtocol() == PortConfig.Protocol.TCP)
-          .forEach(port ->
-              ports.add(
-                  new ListeningPort(
-                      Container.addressesOf(port).getFirst(),
-                      port.getPublishedPort(),
-                      "docker-proxy")));
-    }
+    machine
+        .cluster()
+        .containers(machine.name())
+        .ifPresent(runtime -> ports.addAll(runtime.proxyPorts()));
     ports.sort(Comparator.comparingInt(ListeningPort::number));
     // Unless only TCP is asked for, a first column has the protocol.
     String row =

@@ -25,7 +25,9 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
           "apply|build|config|container|cordon|create|delete|describe|drain|expose|get|images?|info|inspect|label|logs|network|node|ps|pull|rollout|run|scale|secret|service|stack|swarm|uncordon|volume");
 
   static TerminalMachine of(ProgramCall call) {
-    return (TerminalMachine) call.machine();
+    return call.machine() instanceof ContainerShell inside
+        ? inside.outer()
+        : (TerminalMachine) call.machine();
   }
 
   SimCluster cluster() {
@@ -35,6 +37,14 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
   /** Returns another machine, for the same line. */
   TerminalMachine other(String machine) {
     return new TerminalMachine(terminal, line, machine);
+  }
+
+  /** Returns where its newest shell is: here, or in a container. */
+  ShellMachine current() {
+    return logins()
+        .container()
+        .<ShellMachine>map(opened -> new ContainerShell(this, opened))
+        .orElse(this);
   }
 
   ShellLogins logins() {
@@ -147,6 +157,6 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
 
   @Override
   public Optional<ShellMachine> logOut() {
-    return logins().logOut().map(this::other);
+    return logins().logOut().map(from -> other(from).current());
   }
 }

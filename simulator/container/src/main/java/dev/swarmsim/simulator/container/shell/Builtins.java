@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -242,7 +242,7 @@ final class Builtins {
     } else if (!shell.assuming().isCertain() || !String.join(" ", words).matches("([a-hj-z]+)?")) {
       return ControlFlow.UNKNOWN;
     }
-    boolean gnu = shell.dialect() == Dialect.GNU;
+    boolean gnu = shell.toolset() == Toolset.GNU;
     String error = gnu ? "sleep: invalid time interval ‘%s’\n" : "sleep: invalid number '%s'\n";
     shell.printError(
         words.isEmpty()

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.container.tool.Dialect;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -139,7 +139,7 @@ final class Expansion {
     // The image may set the variable, so only a typed script in a known one ends here.
     if (value.isEmpty()
         && shell.scope().has(ShellScope.Option.NOUNSET)
-        && (shell.isTyped() || shell.dialect() == Dialect.BUSYBOX)) {
+        && (shell.isTyped() || shell.toolset() == Toolset.BUSYBOX)) {
       ToolOptions.require(
           shell.assuming().rule().knowsVariables(), "set -u for the variables of this image");
       unset(variable.name(), shell.isBash() ? "unbound variable" : "parameter not set");

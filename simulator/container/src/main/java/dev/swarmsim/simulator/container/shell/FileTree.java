@@ -278,7 +278,7 @@ public final class FileTree {
   /** Returns the sorted names in a directory. */
   public List<String> names(String path) {
     if (!isComplete(path)) {
-      throw unknown(path, "only some files of " + resolve(path) + " are simulated");
+      throw unknown(path, resolve(path) + " has files that are not simulated");
     }
     return knownNames(path);
   }

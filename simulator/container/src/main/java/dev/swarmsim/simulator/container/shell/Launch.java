@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,7 +39,7 @@ public record Launch(
             .limited(
                 timeoutNanos,
                 () -> runAll(shell),
-                () -> shell.ended(shell.dialect() == Dialect.GNU ? TIMED_OUT : TERMINATED));
+                () -> shell.ended(shell.toolset() == Toolset.GNU ? TIMED_OUT : TERMINATED));
   }
 
   private ControlFlow runAll(Shell shell) {

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.container.tool.Dialect;
 import dev.swarmsim.simulator.container.tool.RealOptions;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,7 +138,7 @@ public final class ProgramCall {
   }
 
   public boolean isGnu() {
-    return shell.dialect() == Dialect.GNU;
+    return shell.toolset() == Toolset.GNU;
   }
 
   /** Returns whether it is a command of bash, as {@code echo} and {@code printf} are. */
@@ -173,7 +173,7 @@ public final class ProgramCall {
         table,
         endsAtOperand,
         option -> {
-          if (RealOptions.rejection(name(), shell.dialect(), option).isPresent()) {
+          if (RealOptions.rejection(name(), shell.toolset(), option).isPresent()) {
             throw UnsupportedArgumentsException.ofOption(option);
           }
         });
@@ -367,6 +367,11 @@ public final class ProgramCall {
     ShellLine child = line().child(on, state, script, input, (text, error) -> write(text, error));
     onInterrupt(child::interrupt);
     return child;
+  }
+
+  /** Returns whether it is typed in the terminal itself, and not part of another command. */
+  public boolean isInteractive() {
+    return shell.line().filter(ShellLine::isInteractive).isPresent();
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
@@ -95,7 +95,7 @@ final class ScriptFiles {
       first = shell.tree().read(path).lines().findFirst().orElse("").strip();
     } catch (FileAccessException denied) {
       shell.fail(denied);
-      return shell.ended(shell.tree().exists(path) ? NOT_EXECUTABLE : Commands.NOT_FOUND);
+      return shell.ended(shell.tree().exists(path) ? NOT_EXECUTABLE : CommandDispatch.NOT_FOUND);
     } catch (IllegalArgumentException unknown) {
       return shell.commands().lacks("the program " + path + " is not simulated");
     }
@@ -119,14 +119,14 @@ final class ScriptFiles {
       String form =
           bash
               ? "bash: %s: %s\n"
-              : shell.dialect() == Dialect.GNU
+              : shell.toolset() == Toolset.GNU
                   ? "sh: 0: cannot open %s: No such file\n"
                   : "sh: can't open '%s': %s\n";
       shell.printError(form.formatted(path, denied.reason()));
       return shell.ended(
           !bash
               ? Shell.USAGE_ERROR
-              : shell.tree().exists(path) ? NOT_EXECUTABLE : Commands.NOT_FOUND);
+              : shell.tree().exists(path) ? NOT_EXECUTABLE : CommandDispatch.NOT_FOUND);
     } catch (IllegalArgumentException unknown) {
       return shell.commands().lacks(name + ": " + unknown.getMessage());
     }

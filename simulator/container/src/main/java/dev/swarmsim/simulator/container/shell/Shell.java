@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileLayer;
-import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +40,7 @@ public final class Shell {
   private final NetworkAccess network;
   private final Trap trap;
   private final Interpreter interpreter;
-  private final Commands commands;
+  private final CommandDispatch commands;
   private final Continuation continuation = new Continuation();
   private final ShellScope scope;
   private final ShellClock clock;
@@ -83,7 +83,7 @@ public final class Shell {
             this, new ShellState(context.variables(), context.directory(), Long.MAX_VALUE / 2));
     this.outputs = new ShellOutput(this);
     this.tree = new FileTree(this, context, new FileLayer(context.files()));
-    this.commands = new Commands(this);
+    this.commands = new CommandDispatch(this);
     this.interpreter = new Interpreter(this, expansion);
     this.stdin = new StdinReader(this, context.input());
   }
@@ -123,6 +123,7 @@ public final class Shell {
   void moveTo(ShellPlace place) {
     context = place.context();
     assuming.rule(place.rule());
+    scope.set(ShellScope.Option.BASH, place.isBash());
   }
 
   /** Returns the line that this shell runs in the terminal; empty for a process of a container. */
@@ -145,12 +146,12 @@ public final class Shell {
   }
 
   /** An assumed program may have installed GNU's utilities. */
-  Dialect dialect() {
-    Dialect dialect = context.system().dialect();
-    return dialect == Dialect.BUSYBOX && !assuming.trustsFiles() ? Dialect.UNKNOWN : dialect;
+  Toolset toolset() {
+    Toolset toolset = context.system().toolset();
+    return toolset == Toolset.BUSYBOX && !assuming.trustsFiles() ? Toolset.UNKNOWN : toolset;
   }
 
-  Commands commands() {
+  CommandDispatch commands() {
     return commands;
   }
 
@@ -262,12 +263,12 @@ public final class Shell {
 
   /** Returns whether a word names a command of the shell itself, which is no executable. */
   public static boolean isBuiltin(String word) {
-    return Commands.isBuiltin(word);
+    return CommandDispatch.isBuiltin(word);
   }
 
   /** Returns whether a name or path is an executable that a shell with these utilities runs. */
   public static boolean isProgram(String word, Map<String, MachineProgram> utilities) {
-    return Commands.isProgram(word, utilities);
+    return CommandDispatch.isProgram(word, utilities);
   }
 
   /** Returns whether the script finished within the evaluated time. */

@@ -239,9 +239,14 @@ public final class ShellLine {
 
   /** Ends the shell of the terminal, and continues in the one from which the user came. */
   ControlFlow logOut() {
+    Optional<MachineProgram> last = machine.afterLogOut(shell.status());
     Optional<ShellMachine> outer = machine.logOut();
-    outer.ifPresent(other -> moveTo(other, other.login()));
-    return outer.isPresent() ? ControlFlow.NEXT : ControlFlow.EXIT;
+    if (outer.isEmpty()) {
+      return ControlFlow.EXIT;
+    }
+    moveTo(outer.get(), outer.get().login());
+    return last.map(program -> ProgramCall.run(program, shell, List.of("exit")))
+        .orElse(ControlFlow.NEXT);
   }
 
   boolean isRedirected() {

@@ -54,4 +54,9 @@ public interface ShellMachine {
   default Optional<ShellPlace> container() {
     return Optional.empty();
   }
+
+  /** Returns what runs on the outer machine after {@link #logOut}, given the shell's exit code. */
+  default Optional<MachineProgram> afterLogOut(int code) {
+    return Optional.empty();
+  }
 }

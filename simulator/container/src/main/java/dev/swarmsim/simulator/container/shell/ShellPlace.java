@@ -1,10 +1,14 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import java.util.Map;
 
-/** The container or machine in which a line of the terminal runs. */
-public record ShellPlace(ProcessContext context, ProgramRule rule) {
+/**
+ * The container or machine in which a line of the terminal runs.
+ *
+ * @param isBash whether its shell is bash, and not the smaller sh
+ */
+public record ShellPlace(ProcessContext context, ProgramRule rule, boolean isBash) {
   /** Returns a machine. Its programs and files decide themselves what is not simulated. */
   static ShellPlace of(ShellMachine machine) {
     var system =
@@ -15,12 +19,13 @@ public record ShellPlace(ProcessContext context, ProgramRule rule) {
           }
 
           @Override
-          public Dialect dialect() {
-            return Dialect.GNU;
+          public Toolset toolset() {
+            return Toolset.GNU;
           }
         };
     return new ShellPlace(
         new ProcessContext(machine.name(), Map.of(), Map.of(), system),
-        new ProgramRule(ProgramRule.Role.USER, name -> false, path -> true, true, false));
+        new ProgramRule(ProgramRule.Role.USER, name -> false, path -> true, true, false),
+        true);
   }
 }

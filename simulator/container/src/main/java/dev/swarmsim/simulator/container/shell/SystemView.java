@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.files.ImageFiles;
-import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public interface SystemView {
   /** Returns the table of utilities. */
   Map<String, MachineProgram> programs();
 
-  Dialect dialect();
+  Toolset toolset();
 
   default ImageFiles imageFiles() {
     return ImageFiles.NONE;

@@ -6,7 +6,7 @@
  *
  * <p>It supports lists with {@code ;}, {@code &&}, {@code ||}, {@code !} and newlines, {@code
  * while}, {@code until}, {@code for}, {@code if}, groups, variables, {@code $((…))}, {@code $(…)},
- * pipes, output redirection, script files, and what {@link Commands} finds: {@link Builtins}, network tools,
+ * pipes, output redirection, script files, and what {@link CommandDispatch} finds: {@link Builtins}, network tools,
  * and the {@link MachineProgram}s of its {@link SystemView}. Only {@code sleep} and network tools take time.
  *
  * <p>A file, program or option is present, absent or unknown. A typed script stops at an unknown one, and has that as its

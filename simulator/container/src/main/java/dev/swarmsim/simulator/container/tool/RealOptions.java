@@ -48,20 +48,20 @@ public final class RealOptions {
    *
    * @param spelled such as {@code -x} or {@code --lines=2}
    */
-  public static Optional<Rejection> rejection(String program, Dialect dialect, String spelled) {
+  public static Optional<Rejection> rejection(String program, Toolset toolset, String spelled) {
     String option = spelled.split("=", 2)[0];
     List<String> gnu = Resource.ROWS.get(program + " gnu");
     List<String> busyBox = Resource.ROWS.get(program + " busybox");
-    if ((dialect != Dialect.BUSYBOX && mayHave(gnu, option))
-        || (dialect != Dialect.GNU && mayHave(busyBox, option))) {
+    if ((toolset != Toolset.BUSYBOX && mayHave(gnu, option))
+        || (toolset != Toolset.GNU && mayHave(busyBox, option))) {
       return Optional.empty();
     }
     // BusyBox's head reads its options by itself, and knows no long ones.
     String message =
-        option.startsWith("--") && (dialect == Dialect.GNU || !program.equals("head"))
+        option.startsWith("--") && (toolset == Toolset.GNU || !program.equals("head"))
             ? "unrecognized option '" + spelled + "'"
             : "invalid option -- '" + option.charAt(1) + "'";
-    List<String> row = dialect == Dialect.GNU ? gnu : busyBox;
+    List<String> row = toolset == Toolset.GNU ? gnu : busyBox;
     return Optional.of(new Rejection(message, Integer.parseInt(row.getFirst())));
   }
 

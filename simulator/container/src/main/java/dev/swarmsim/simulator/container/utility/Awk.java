@@ -137,14 +137,19 @@ final class Awk {
       if (run.exited) {
         break;
       }
-      ToolOptions.require(!Operands.isDirectory(call, file), "a directory as input");
+
       String content;
       try {
         content = call.read(file);
       } catch (FileAccessException denied) {
         call.print(run.output.toString());
         // Debian's awk is mawk.
-        call.fail(call.wording("cannot open %s (%s)", "%s: %s").formatted(file, denied.reason()));
+        boolean directory = Operands.isDirectory(call, file);
+        call.fail(
+            call.wording(
+                    directory ? "read error (%2$s)" : "cannot open %s (%s)",
+                    directory ? "cmd. line:1: %2$s" : "%s: %s")
+                .formatted(file, denied.reason()));
         return call.isGnu() ? 2 : 1;
       }
       for (var lines = call.lines(content).iterator(); lines.hasNext() && !run.exited; ) {

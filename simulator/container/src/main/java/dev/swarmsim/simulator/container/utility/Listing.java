@@ -10,7 +10,7 @@ import java.util.List;
 
 /** {@code ls}, with one name in each line. Files have the usual mode and owner. */
 final class Listing {
-  static final int BLOCK_BYTES = 4096;
+  private static final int BLOCK_BYTES = 4096;
 
   /** An older file is shown with its year, and not with its time of day. */
   private static final long HALF_A_YEAR_NANOS = 182L * 86_400 * 1_000_000_000;
@@ -66,7 +66,7 @@ final class Listing {
     }
     var names =
         new ArrayList<>(
-            call.isRedirected() && !call.isOnMachine()
+            (call.isRedirected() && !call.isOnMachine()) || files.knownNames(path).isEmpty()
                 ? files.names(path)
                 : files.namesInPart(path));
     if (options.has("a")) {
@@ -119,12 +119,12 @@ final class Listing {
   }
 
   /** Returns the room of a file or a directory itself on a disk with the usual blocks. */
-  static long usedBytes(FileTree files, String path) {
+  private static long usedBytes(FileTree files, String path) {
     return Math.ceilDiv(files.sizeBytes(path).orElse(BLOCK_BYTES), BLOCK_BYTES) * BLOCK_BYTES;
   }
 
   /** Returns a size as {@code -h} shows it. GNU rounds up, and BusyBox to the nearest tenth. */
-  static String size(ProgramCall call, long bytes) {
+  private static String size(ProgramCall call, long bytes) {
     if (bytes < 1024) {
       return Long.toString(bytes);
     }

@@ -137,14 +137,14 @@ final class TarUtility {
         archive,
         () -> read.append(call.read(archive)));
     enterDirectory();
-    String content = read.toString();
+    // The input of an exec is read in lines, which adds a line break to the archive's end.
+    String content = read.toString().stripTrailing();
     if (FileContent.isText(content)) {
       ToolOptions.require(content.indexOf('\uFFFD') < 0, NOT_TEXT + "; any other file");
       if (content.indexOf('\0') < 0) {
         return rejectText(content);
       }
-      // The input of an exec is read in lines, which adds a line break to the archive's last zeros.
-      content = FileContent.of(content.stripTrailing().getBytes(StandardCharsets.UTF_8));
+      content = FileContent.of(content.getBytes(StandardCharsets.UTF_8));
     }
     SortedMap<String, String> entries = Tar.read(content, ArchiveBudget.FILES);
     List<Tar.Member> members = Tar.list(content);

@@ -32,7 +32,9 @@ final class TextFilters {
         head || files.size() < 2 || !call.isGnu() || !words.getFirst().matches("-\\d+"),
         "a bare number with several files");
     ToolOptions.require(
-        files.stream().noneMatch(path -> Operands.isDirectory(call, path)), "a directory as input");
+        (files.size() < 2 && !options.has("c"))
+            || files.stream().noneMatch(path -> Operands.isDirectory(call, path)),
+        "a directory as this input");
     String amount = options.text("c").or(() -> options.text("n")).orElse("10");
     if (head && amount.startsWith("+") && !call.isGnu()) {
       return call.fail("invalid number '" + amount + "'");
@@ -41,7 +43,7 @@ final class TextFilters {
     boolean fromOtherEnd = amount.startsWith(head ? "-" : "+");
     int count = ToolOptions.count(amount.replaceFirst("^[-+]", ""));
     ToolOptions.require(
-        count > 0 || head || (files.size() < 2 && files.stream().allMatch(call.files()::exists)),
+        count > 0 || (files.size() < 2 && files.stream().allMatch(call.files()::isFile)),
         "the number 0 for these files");
     // BusyBox's tail opens all files first, and counts only those.
     long inputs =
@@ -54,7 +56,9 @@ final class TextFilters {
             call,
             files,
             call.wording("cannot open '%s' for reading", head ? "%s" : "can't open '%s'"),
-            "",
+            call.wording(
+                "error reading '%s': Is a directory",
+                head ? "%s: Input/output error" : "read error: Is a directory"),
             (name, content) -> {
               if (inputs > 1 && !options.has("q")) {
                 boolean first =

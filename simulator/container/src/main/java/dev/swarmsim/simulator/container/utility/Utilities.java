@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.container.shell.MachineProgram;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.shell.SystemView;
-import dev.swarmsim.simulator.container.tool.Dialect;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
@@ -25,12 +25,11 @@ public final class Utilities {
           instant("cut", TextFilters::cut),
           instant("date", Dates::date),
           instant("dirname", Printing::dirname),
-          instant("du", Walk::du),
           instant("echo", Printing::echo),
           instant("egrep", Launchers::egrep),
           instant("env", Launchers::env),
           instant("envsubst", Printing::envsubst),
-          instant("find", Walk::find),
+          instant("find", Find::run),
           instant("grep", Grep::run),
           instant("head", call -> TextFilters.end(call, true)),
           instant("hostname", SystemUtilities::hostname),
@@ -44,7 +43,7 @@ public final class Utilities {
           instant("mount", SystemUtilities::mount),
           instant("mv", call -> Copy.run(call, true)),
           instant("printenv", Printing::printenv),
-          instant("printf", Printf::run),
+          instant("printf", PrintfUtility::run),
           instant("ps", SystemUtilities::ps),
           instant("pwd", SystemUtilities::pwd),
           instant("rm", FileUtilities::remove),
@@ -75,8 +74,8 @@ public final class Utilities {
         }
 
         @Override
-        public Dialect dialect() {
-          return Dialect.UNKNOWN;
+        public Toolset toolset() {
+          return Toolset.UNKNOWN;
         }
 
         @Override

@@ -69,7 +69,7 @@ final class LineGenerator {
       lister ls <wrong> <ls?> <path?>¦ls <wrong> <ls?> <paths>¦ls <ls?> <ls?>¦\
       ls -l <text> <text> | awk '{print $1, $5, $NF}'¦ls -lt dir | awk 'NR > 1 {print $NF}'¦\
       find <start> <find?> <find?> | sort¦find <start> <find> | sort¦\
-      du <wrong> <du?> <start> | cut -f2 | sort¦uniq <wrong> <uniq?> <path>¦sort <text> | uniq <uniq?>¦\
+      uniq <wrong> <uniq?> <path>¦sort <text> | uniq <uniq?>¦\
       base64 <wrong> <path>¦base64 -d <b64>¦base64 -w <n> <text>¦cat <text> | tr <wrong> <tr>¦\
       cat <text> | xargs <xargs>¦echo <paths> | xargs <wrong> wc -l¦test <test>¦[ <test> ]¦\
       tar -cf - <members> | tar -tf - | sort¦tar cf - <members> | tar tvf - | awk '{print $3, $NF}' | sort¦\
@@ -78,7 +78,6 @@ final class LineGenerator {
       start .¦.¦dir¦dir/¦<path>¦dir void
       find -name '*.conf'¦-name <text>¦-iname 'W*'¦-type f¦-type d¦-maxdepth <n>¦-mindepth 1¦\
       -path '*sub*'¦! -name '*.conf'¦-print¦-nope¦-name
-      du -s¦-sh¦-h¦-a¦-d 1¦-k¦-c
       uniq -c¦-d¦-u¦--count
       b64 b64¦b64¦<path>
       tr a-z A-Z¦-d aeiou¦-s ' '¦'\\n' ' '¦-cd 'a-z\\n'¦'[:lower:]' '[:upper:]'¦abc x¦-s p P¦a

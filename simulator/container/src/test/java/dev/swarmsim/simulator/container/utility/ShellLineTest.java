@@ -3,8 +3,10 @@ package dev.swarmsim.simulator.container.utility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.container.shell.ShellReader;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -143,5 +145,21 @@ class ShellLineTest {
     assertTrue(ended.err().startsWith("swarmsim: "), ended.err());
     // 200,000 commands at 100 ms for each thousand.
     assertTrue(machine.nowNanos() <= 20_000_000_000L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "sed s/a/aaaaaaaaaa/g",
+        "sed 'p;p;p;p;p;p;p;p;p'",
+        "awk '{print $0 $0 $0 $0 $0 $0 $0 $0 $0 $0}'"
+      })
+  @Tag("slow")
+  void filterThatMultipliesItsInputEndsAtTheLimit(String filter) {
+    TestMachine.Ended ended =
+        new TestMachine().run("echo a" + (" | " + filter).repeat(12) + " | wc -c");
+
+    assertEquals(ShellLine.NOT_SIMULATED, ended.status());
+    assertTrue(ended.err().contains("limit"), ended.err());
   }
 }

@@ -85,8 +85,8 @@ public final class CommandContext {
     if (streams.readsTerminal() && InteractiveCommands.includes(command)) {
       throw DockerException.lacking(
           1,
-          "swarmsim: the terminal cannot type into a container; give it a command, as in: sh -c 'ls"
-              + " /'");
+          "swarmsim: the terminal can type only into a shell, and only outside of a pipe or script;"
+              + " give it a command, as in: sh -c 'ls /'");
     }
   }
 

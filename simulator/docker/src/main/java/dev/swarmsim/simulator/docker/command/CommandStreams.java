@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker.command;
 
+import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import dev.swarmsim.simulator.wording.Gap;
 import java.util.Optional;
 
@@ -30,4 +31,12 @@ public interface CommandStreams {
   default void missed(String reference) {}
 
   void write(String text, boolean error);
+
+  /** Returns whether the command is typed in a terminal, which it can move into a container. */
+  default boolean canEnter() {
+    return false;
+  }
+
+  /** Moves the terminal into a container, once the command has ended with success. */
+  default void enter(ContainerLogin login) {}
 }

@@ -4,11 +4,15 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.log.LogOptions;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.Typing;
+import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
+import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
 import dev.swarmsim.simulator.wording.Gap;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,12 +41,45 @@ final class ContainerRunCommand extends Subcommand {
 
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
+    List<String> command = arguments().subList(1, arguments().size());
     if (container.interactive() && !detach) {
-      context.rejectInteractive(arguments().subList(1, arguments().size()));
+      if ((command.isEmpty() || InteractiveCommands.isShell(command))
+          && context.streams().canEnter()) {
+        return ContainerCreation.create(context, container, arguments(), true)
+            .thenCompose(id -> entered(context, id, command));
+      }
+      context.rejectInteractive(command);
     }
     return ContainerCreation.create(context, container, arguments(), !detach)
         .thenCompose(
             id -> detach ? started(context, id) : watched(context, id, container.interactive()));
+  }
+
+  /** Whether an image's own command is a shell is known only once its container exists. */
+  private static CompletableFuture<Void> entered(
+      CommandContext context, String id, List<String> given) {
+    Container created = context.engine().lifecycle().find(id);
+    List<String> command = given.isEmpty() ? List.of(created.command().split(" ", -1)) : given;
+    if (!InteractiveCommands.isShell(command)) {
+      return context
+          .engine()
+          .lifecycle()
+          .remove(id, true, true)
+          .thenRun(() -> context.rejectInteractive(List.of()));
+    }
+    var login =
+        new ContainerLogin(
+            "",
+            id,
+            created.name(),
+            command.getFirst(),
+            List.of(),
+            "",
+            "",
+            true,
+            List.of(),
+            List.of());
+    return start(context, id).thenRun(() -> context.streams().enter(login));
   }
 
   /** Docker prints the id of a container that cannot be started, too. */

@@ -7,6 +7,8 @@ import dev.swarmsim.simulator.engine.EngineExecs;
 import dev.swarmsim.simulator.engine.ExecOptions;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
+import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
+import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,16 +68,48 @@ final class ExecCommand extends Subcommand {
       throw DockerException.refusal("the input device is not a TTY");
     }
     List<String> command = arguments().subList(1, arguments().size());
-    if (interactive && !detach) {
+    boolean enters =
+        interactive
+            && !detach
+            && InteractiveCommands.isShell(command)
+            && context.streams().canEnter();
+    if (interactive && !detach && !enters) {
       context.rejectInteractive(command);
     }
     var plan =
         new ExecPlan(
-            command, environment, terminal, interactive, !detach, !detach, user, privileged);
+            enters ? ContainerLogin.trial(command.getFirst()) : command,
+            environment,
+            terminal,
+            interactive,
+            !detach,
+            !detach,
+            user,
+            privileged);
     EngineExecs execs = context.engine().execs();
     return execs
         .create(arguments().getFirst(), plan, new ExecOptions(directory, ""))
-        .thenCompose(id -> detach ? execs.start(id, ExecReader.DISCARD) : watched(context, id));
+        .thenCompose(id -> detach ? execs.start(id, ExecReader.DISCARD) : watched(context, id))
+        .thenRun(() -> {
+          if (enters) {
+            String name = arguments().getFirst();
+            String id = context.engine().lifecycle().find(name).id();
+            context
+                .streams()
+                .enter(
+                    new ContainerLogin(
+                        "",
+                        id,
+                        name,
+                        command.getFirst(),
+                        environment,
+                        directory,
+                        user,
+                        false,
+                        List.of(),
+                        List.of()));
+          }
+        });
   }
 
   private CompletableFuture<Void> watched(CommandContext context, String id) {

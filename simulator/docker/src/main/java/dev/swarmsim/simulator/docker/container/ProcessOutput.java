@@ -31,6 +31,7 @@ final class ProcessOutput implements ExecReader {
 
   @Override
   public void lacked(Gap gap) {
+    context.printError("swarmsim: " + gap.sentence());
     context.streams().lacks(gap);
   }
 

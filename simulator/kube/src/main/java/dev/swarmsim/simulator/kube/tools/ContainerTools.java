@@ -6,7 +6,9 @@ import dev.swarmsim.simulator.kube.kubeadm.PlaneContainer;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.kube.node.PlaneStreams;
 import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
 import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -33,6 +35,10 @@ public record ContainerTools(KubeSoftware cluster) implements PlaneStreams.Tools
     if (container.program() != PlaneProgram.ETCD) {
       throw new IllegalArgumentException(
           "swarmsim does not run commands in the container of " + container.program().command());
+    }
+    if (command.equals(ContainerLogin.trial(command.getFirst()))
+        && InteractiveCommands.isShell(command.subList(0, 1))) {
+      return CompletableFuture.completedFuture(new CommandClient.Result(0, "", ""));
     }
     var words =
         new ArrayDeque<>(

@@ -5,13 +5,14 @@ import java.util.List;
 /**
  * A request to move the terminal into a container, as for {@code docker exec -it NAME sh}.
  *
- * @param machine where the container runs; empty for the machine of the terminal
+ * @param machine where the container runs; empty for the machine of the client
  * @param name what the user calls it
  * @param shell the program that the user has named
  * @param environment further variables, as {@code NAME=VALUE}
  * @param directory empty for the container's own, and likewise the user
  * @param isMain whether that shell is the main process, whose end is the container's
- * @param exec the words of a command that runs one program in it; empty if there is none
+ * @param exec the first words of a command that runs a program there, if it has no files here
+ * @param cleanup the command that follows the end of the shell; empty for none
  */
 public record ContainerLogin(
     String machine,
@@ -22,4 +23,10 @@ public record ContainerLogin(
     String directory,
     String user,
     boolean isMain,
-    List<String> exec) {}
+    List<String> exec,
+    List<String> cleanup) {
+  /** Returns a command that starts a shell and ends it, to find out whether that is possible. */
+  public static List<String> trial(String shell) {
+    return List.of(shell, "-c", ":");
+  }
+}

@@ -45,7 +45,7 @@ class HealthCheckTest extends SingleEngineFixture {
           """
           nginx            ~ echo a; sleep 10            ~ -1 Health check exceeded timeout (1.5s)
           nginx            ~ sleep 1; echo $A; exit 3    ~ 3 b
-          nginx            ~ cat /none                   ~ 1 cat: can't open '/none': No such file or directory
+          nginx            ~ cat /none                   ~ 1 cat: /none: No such file or directory
           nginx            ~ wget -qO- db                ~ 1 wget: bad address 'db'
           nginx            ~ curl localhost && nc -z db 1 ~ 1 nc: bad address 'db'
           nginx            ~ test -n "$B"                ~ 1

@@ -93,7 +93,7 @@ class NetworkToolsTest extends SingleEngineFixture {
 
   @Test
   void internetHostsAreNamedAndKeepAServiceRunning() {
-    reports("exec box curl https://example.com", 1, "simulates no internet");
+    reports("exec box curl https://example.com", 125, "simulates no internet");
     docker("service create --name hello alpine ping example.com");
     swarm.pass(60);
     assertEquals(1, docker("service ps -q hello").lines().count());

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** {@code printf}, with {@code %s}, {@code %d}, widths and escapes. */
-final class Printf {
+final class PrintfUtility {
   private static final Pattern PIECE =
       Pattern.compile("%([-0]?)([0-9]{0,3})([sd%])|\\\\[abefnrtv\\\\]|[^%\\\\]+");
 
@@ -20,7 +20,7 @@ final class Printf {
   private final Deque<String> values;
   private int status;
 
-  private Printf(ProgramCall call) {
+  private PrintfUtility(ProgramCall call) {
     this.call = call;
     this.values = new ArrayDeque<>(call.arguments());
   }
@@ -29,7 +29,7 @@ final class Printf {
     ToolOptions.require(
         !call.arguments().isEmpty() && !call.arguments().getFirst().matches("-[-\\w].*"),
         "an option, or no format,");
-    return new Printf(call).print();
+    return new PrintfUtility(call).print();
   }
 
   /** The format repeats for more values. */

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.cluster;
+package dev.swarmsim.simulator.host;
 
 /**
  * A TCP port on which a process of a machine listens.

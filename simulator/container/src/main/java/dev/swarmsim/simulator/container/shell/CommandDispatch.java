@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.container.tool.Dialect;
 import dev.swarmsim.simulator.container.tool.NetworkTools;
 import dev.swarmsim.simulator.container.tool.RealOptions;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.Suggestions;
@@ -20,14 +20,15 @@ import java.util.stream.Collectors;
  * Finds and runs a command: an alias, one of {@link Builtins}, a program, or a script file.
  * Machines and containers differ only in the programs that a machine adds.
  */
-final class Commands {
+final class CommandDispatch {
   static final int NOT_FOUND = 127;
 
   private static final Pattern DIRECTORY = Pattern.compile("^(/usr(/local)?)?/s?bin/(?=\\w)");
 
   /** Programs that are not simulated, and whose names are near those of others. */
   private static final Pattern COMMON_PROGRAMS =
-      Pattern.compile("cmp|dd|df|git|gzip|helm|ln|man|nl|od|paste|ps|rev|ss|stat|tac|top|tree|zsh");
+      Pattern.compile(
+          "cmp|dd|df|du|git|gzip|helm|ln|man|nl|od|paste|ps|rev|ss|stat|tac|top|tree|zsh");
 
   /** The programs that BusyBox does not have. */
   private static final Set<String> OF_GNU = Set.of("bash", "envsubst");
@@ -67,7 +68,7 @@ final class Commands {
   /** The aliases whose text is running. They are not expanded again. */
   private final Set<String> expanding = new HashSet<>();
 
-  Commands(Shell shell) {
+  CommandDispatch(Shell shell) {
     this.shell = shell;
     this.builtins = new Builtins(shell);
     this.tools = new ToolCommands(shell);
@@ -225,7 +226,7 @@ final class Commands {
         failure instanceof UnsupportedArgumentsException arguments
             ? arguments
                 .option()
-                .flatMap(option -> RealOptions.rejection(name, shell.dialect(), option))
+                .flatMap(option -> RealOptions.rejection(name, shell.toolset(), option))
             : Optional.empty();
     if (real.isEmpty()) {
       return lacks(name + ": " + failure.getMessage());
@@ -236,7 +237,7 @@ final class Commands {
 
   /** Returns the line that follows an error in the arguments. BusyBox has its whole help there. */
   String usage(String name) {
-    return (shell.dialect() == Dialect.GNU
+    return (shell.toolset() == Toolset.GNU
             ? "Try '%s --help' for more information.\n"
             : "Usage: %s [OPTIONS] ...\n")
         .formatted(name);

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.container.tool;
 
 /** The maker of a system's utilities, which decides their options and the wording of errors. */
-public enum Dialect {
+public enum Toolset {
   GNU,
   BUSYBOX,
   /** The image may have either. It gets BusyBox's wording, and the options of both. */

@@ -1,0 +1,101 @@
+package dev.swarmsim.simulator.local;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A typed script in a container is right about a file, program or option, or it stops. */
+class PresentAbsentUnknownTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          nginx    # test -f /usr/share/nginx/html/index.html && echo yes                # yes
+          nginx    # cd /usr/share/nginx/html; echo hi > index.html; cat index.html      # hi
+          nginx    # cd /usr/share/nginx/html; rm index.html; ls                         # 50x.html
+          nginx    # cat /data/none 2>&1                                                 # cat: /data/none: No such file or directory
+          nginx    # echo -e 'a\\\\tb' | wc -c                                           # 7
+          nginx    # bash -c 'echo {a,b}'                                                # a b
+          alpine   # ls /etc | grep -c -e passwd -e hosts                                # 2
+          alpine   # cd /nope 2>/dev/null || echo failed                                 # failed
+          alpine   # bash -c true 2>&1                                                   # sh: bash: not found
+          alpine   # if false; then apk add jq; fi; echo on                              # on
+          alpine   # which psql || which sh                                              # /bin/sh
+          alpine   # ls --sort=time 2>/dev/null; echo $?                                 # 1
+          alpine   # timeout 2 sleep 9; echo $?                                          # 143
+          alpine   # cd /tmp; touch b; sleep 2; touch a; mv b c; ls -t | head -1         # a
+          alpine   # ps | grep -c 'sleep 1d'                                             # 2
+          -h box alpine # [ $(hostname -i) = $(ip a s eth0 2>/dev/null | awk '/inet/ {print $2}' | cut -d/ -f1) ] && hostname # box
+          shop/app # rm -f /app/lock; test -e /app/lock || echo gone                     # gone
+          shop/app # mkdir -p /work/a; touch /work/a/b; find /work -type f               # /work/a/b
+          """)
+  void whatIsKnownHasItsRealResult(String image, String script, String out) {
+    TestContainer.Ended ended = new TestContainer(image + " sleep 1d").exec("", script);
+
+    assertEquals(Optional.empty(), ended.gap());
+    assertEquals(out, ended.out().strip(), ended.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      textBlock =
+          """
+          nginx    # cat /usr/share/nginx/html/index.html   # 125 # the content of the image's file
+          nginx    # echo x >> /etc/nginx/nginx.conf        # 125 # the content of the image's file
+          nginx    # test -f /etc/nginx/fastcgi_params      # 125 # may have /etc/nginx/fastcgi_params
+          nginx    # ls /usr/bin | wc -l                    # 125 # only some files of /usr/bin
+          nginx    # echo /usr/lib/*                        # 125 # only some files of /usr/lib
+          nginx    # cp -r /etc/nginx /tmp                  # 125 # /etc/nginx has content of the image
+          nginx    # nginx -t                               # 127 # the program nginx
+          alpine   # cat /proc/1/status                     # 125 # may have /proc/1/status
+          alpine   # ls -S                                  # 125 # the option -S
+          alpine   # apk add jq                             # 127 # the program apk
+          alpine   # wget -q example.com                    # 125 # example.com
+          shop/app # cd /app                                # 125 # may have /app
+          shop/app # ls --sort=time                         # 125 # the option --sort
+          shop/app # set -u; echo $APP_HOME                 # 125 # set -u
+          """)
+  void whatIsUnknownStopsTheScriptAlthoughItsErrorIsHidden(
+      String image, String script, int status, String subject) {
+    TestContainer.Ended ended =
+        new TestContainer(image + " sleep 1d")
+            .exec("", "{ " + script + "; } 2>/dev/null || true; echo continued");
+
+    assertEquals("", ended.out());
+    assertEquals(status, ended.status());
+    assertTrue(ended.gap().orElseThrow().sentence().contains(subject), ended.gap().toString());
+  }
+
+  @Test
+  void partOfADirectoryIsShownWithAGap() {
+    TestContainer.Ended ended = new TestContainer("nginx").exec("", "ls /etc/nginx");
+
+    assertEquals("conf.d\nmime.types\nnginx.conf\n", ended.out());
+    assertTrue(ended.gap().isPresent());
+  }
+
+  @Test
+  void laterProcessSeesWhatWasRemovedFromTheImageAndWhen() {
+    var container = new TestContainer("nginx");
+    container.exec(
+        "/usr/share/nginx/html", "rm 50x.html index.html; touch old; sleep 5; touch new; sleep 5");
+
+    assertEquals("old\nnew\n", container.exec("/usr/share/nginx/html", "ls -tr").out());
+  }
+
+  @Test
+  void logOfADetachedContainerSaysWhyItHasStopped() {
+    var engine = new TestEngine();
+    engine.docker("run -d --name box alpine cat /proc/version");
+    engine.pass(2);
+
+    engine.reports("logs box", 0, "swarmsim: cat: the image may have /proc/version");
+  }
+}
