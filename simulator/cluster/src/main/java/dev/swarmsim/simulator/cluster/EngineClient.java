@@ -83,6 +83,12 @@ public record EngineClient(
     }
 
     @Override
+    public String workingDirectory() {
+      console.usesShell();
+      return console.resolve(".");
+    }
+
+    @Override
     public List<String> list(String directory) {
       return console.list(directory);
     }

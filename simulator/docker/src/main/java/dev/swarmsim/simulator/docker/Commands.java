@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.docker.compose.ComposeCommand;
 import dev.swarmsim.simulator.docker.container.ContainerCommands;
 import dev.swarmsim.simulator.docker.image.ImageCommands;
 import dev.swarmsim.simulator.docker.network.NetworkCommands;
@@ -30,17 +31,10 @@ final class Commands {
   /** Docker commands that are not simulated. */
   private static final Set<String> NOT_SIMULATED =
       new TreeSet<>(
-          List.of(
-              "builder",
-              "buildx",
-              "checkpoint",
-              "compose",
-              "context",
-              "manifest",
-              "plugin",
-              "trust"));
+          List.of("builder", "buildx", "checkpoint", "context", "manifest", "plugin", "trust"));
 
   static {
+    ComposeCommand.addTo(Commands::put, words -> parse(words).command());
     ContainerCommands.addTo(Commands::put);
     ImageCommands.addTo(Commands::put);
     NetworkCommands.addTo(Commands::put);
@@ -161,7 +155,7 @@ final class Commands {
       throw DockerException.notSimulated(Phrase.EARLY_FLAGS.with(first));
     }
     if (TABLE.containsKey(first)) {
-      return 1;
+      return named(args);
     }
     if (NOT_SIMULATED.contains(first) && named(args) < 2) {
       throw DockerException.notSimulated("docker " + first);

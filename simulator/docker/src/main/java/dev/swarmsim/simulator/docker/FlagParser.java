@@ -71,6 +71,9 @@ final class FlagParser {
   }
 
   private static DockerException bad(Subcommand command, String complaint) {
+    if (command.name().startsWith("docker compose")) {
+      return DockerException.refusal(complaint);
+    }
     return new DockerException(
         BAD_FLAGS,
         "%s\n\nUsage:  %s\n\nRun '%s --help' for more information"

@@ -2,7 +2,10 @@ package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.simulator.wording.NameTable;
 
-/** Flags of docker 28.2 that are not simulated, so that they are not reported as unknown. */
+/**
+ * Flags of docker 28.2 and Compose 5.5 that are not simulated, so that they are not reported as
+ * unknown.
+ */
 final class UnsimulatedFlags {
   /** A row has the names of commands, a colon, and their flags. */
   private static final String FLAGS =
@@ -12,6 +15,12 @@ final class UnsimulatedFlags {
       build: --cpu-shares --cpuset-cpus --cpuset-mems --iidfile --isolation --memory -m
       build: --memory-swap --network --security-opt --shm-size --squash --ulimit
       build, create, pull, push, run: --disable-content-trust
+      compose: --all-resources --ansi --compatibility --dry-run --env-file --no-ansi --parallel --profile --progress --project-directory --verbose --version -v --workdir
+      compose build: --build-arg --builder --check --compress --dry-run --force-rm -m --memory --no-rm --parallel --print --progress --provenance --pull --push -q --quiet --sbom --ssh --with-dependencies
+      compose down: --dry-run --rmi -t --timeout --volume
+      compose logs: --dry-run --index --no-color --no-log-prefix --since -t --timestamps --until
+      compose ps: --dry-run --filter --format --no-trunc --orphans --services --status
+      compose up: --abort-on-container-exit --abort-on-container-failure --always-recreate-deps --attach --attach-dependencies --dry-run --exit-code-from --menu --no-attach --no-build --no-color --no-deps --no-log-prefix --no-recreate --no-start --pull --quiet-build --quiet-pull -V --renew-anon-volumes --scale -t --timeout --timestamps --wait --wait-timeout -w --watch -y --yes
       container inspect: --size -s
       cp: --follow-link -L
       create, run: --attach -a --blkio-weight-device --cidfile --cpu-count --cpu-percent --gpus

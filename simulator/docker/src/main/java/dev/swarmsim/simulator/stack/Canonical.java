@@ -47,6 +47,15 @@ final class Canonical {
   }
 
   private ComposeValue value(String key, ComposeValue value) throws ComposeException {
+    return switch (key) {
+      case "ports" -> PortForms.longForms(value, log);
+      case "volumes" -> volumes.longForms(value);
+      default -> longForm(key, value);
+    };
+  }
+
+  /** Returns the long form of a value, except for ports and volumes. */
+  static ComposeValue longForm(String key, ComposeValue value) throws ComposeException {
 
     if (LISTS.contains(key)) {
       return value instanceof Scalar one ? new Sequence(List.of(one), value.place()) : value;
@@ -61,8 +70,6 @@ final class Canonical {
               ((Sequence) value).items().stream().map(ComposeValue::text).toList(), value.place());
       case "environment", "labels", "sysctls" -> pairs(value, "=");
       case "extra_hosts" -> hosts(value);
-      case "ports" -> PortForms.longForms(value, log);
-      case "volumes" -> volumes.longForms(value);
       case "networks" -> networks(value);
       case "secrets", "configs" -> references(value);
 

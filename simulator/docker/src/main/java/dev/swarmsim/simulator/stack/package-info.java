@@ -9,6 +9,10 @@
  * dev.swarmsim.simulator.stack.StackConverter} builds the specs. Errors have docker's message and
  * the position in the file.
  *
+ * <p>{@link dev.swarmsim.simulator.stack.ProjectLoader} reads the same syntax for {@code docker
+ * compose}, which has other keys ({@code ProjectKeys}) and rules for variables ({@code
+ * ProjectVariables}). {@code ProjectConverter} builds the arguments of docker commands.
+ *
  * <p>Docker's surprises are kept on purpose, so that a file which misbehaves in production does so
  * here. Where docker iterates in random order, this package sorts by name. It does no I/O: the
  * caller supplies files and variables. Internal: not a supported API.

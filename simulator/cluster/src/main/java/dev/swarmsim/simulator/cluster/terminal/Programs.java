@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 final class Programs {
   private static final Map<String, MachineProgram> OWN =
       Map.ofEntries(
+          Map.entry("docker-compose", SystemPrograms::compose),
           Map.entry("nano", SystemPrograms::edit),
           Map.entry("poweroff", MachineProgram.instant(FaultPrograms::power)),
           Map.entry("reboot", MachineProgram.instant(FaultPrograms::power)),

@@ -35,6 +35,12 @@ final class SystemPrograms {
     return call.spawn(machine, state(call, options.has("E"), options.has("i")), command).status();
   }
 
+  /** Runs {@code docker-compose} as {@code docker compose}. */
+  static CompletableFuture<Integer> compose(ProgramCall call) {
+    var words = Stream.concat(Stream.of("docker", "compose"), call.arguments().stream()).toList();
+    return call.spawn(Script.ofWords(words)).status();
+  }
+
   static CompletableFuture<Integer> su(ProgramCall call) {
     String words = String.join(" ", call.arguments());
     ToolOptions.require(words.matches("-?|(- )?root"), "another user than root, or a command,");

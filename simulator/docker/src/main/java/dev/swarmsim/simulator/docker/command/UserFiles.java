@@ -25,6 +25,11 @@ public interface UserFiles {
     return List.of();
   }
 
+  /** Returns the directory in which relative paths begin. */
+  default String workingDirectory() {
+    return "/root";
+  }
+
   /** Creates or replaces a file for later commands. */
   default void write(String path, String content) {
     throw DockerException.refusal("open " + path + ": read-only file system");

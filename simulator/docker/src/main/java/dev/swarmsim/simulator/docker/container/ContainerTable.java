@@ -145,6 +145,26 @@ public final class ContainerTable {
     return LISTING.print(rows(context, containers, noTrunc, sized), format);
   }
 
+  /** Returns the table of {@code docker compose ps}. */
+  public static String ofProject(CommandContext context, List<Container> containers) {
+    var table = new TabWriter();
+    table.add(List.of("NAME", "IMAGE", "COMMAND", "SERVICE", "CREATED", "STATUS", "PORTS"));
+    for (Row row : rows(context, containers, false, false)) {
+      String name = row.container().name();
+      String service = labels(row.container()).getOrDefault("com.docker.compose.service", "");
+      table.add(
+          List.of(
+              name,
+              row.image(),
+              row.command(),
+              service,
+              row.created(),
+              row.status(),
+              row.ports().replace(":::", "[::]:")));
+    }
+    return table.render();
+  }
+
   /** Returns the disk usage table of all containers of the command's node. */
   public static String diskUsage(CommandContext context) {
     var table = new TabWriter();

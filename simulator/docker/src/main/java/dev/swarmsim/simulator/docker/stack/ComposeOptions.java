@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The compose files of a command. */
-final class ComposeOptions {
+public final class ComposeOptions {
   @Option(
       names = {"-c", "--compose-file"},
       paramLabel = "FILE",
@@ -65,7 +65,7 @@ final class ComposeOptions {
   }
 
   /** Prints a warning in the format of docker's logger without a terminal. */
-  private static void log(CommandContext context, String warning) {
+  public static void log(CommandContext context, String warning) {
     String time = Rfc3339.text(context.clock().nowNanos()).replaceFirst("\\.\\d+", "");
     context.printError("time=\"" + time + "\" level=warning msg=" + Json.compact(warning));
   }

@@ -1,0 +1,38 @@
+package dev.swarmsim.simulator.stack;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/**
+ * A project of Docker Compose, as the docker commands that create its objects.
+ *
+ * @param services by name, each after its dependencies
+ * @param labels the labels of all containers that are no part of their configuration
+ */
+public record Project(String name, Map<String, Service> services, Map<String, String> labels) {
+  /** Prefix of Compose's labels. */
+  public static final String LABEL = "com.docker.compose.";
+
+  /**
+   * A service.
+   *
+   * @param dependencies the condition for each service that it depends on
+   * @param build the arguments of {@code docker build}; empty if it has no build context
+   * @param create the arguments of {@code docker create}
+   * @param fields adds to the request for a container of a given name what no flag can express
+   */
+  public record Service(
+      String name,
+      String image,
+      String containerName,
+      int replicas,
+      Map<String, String> dependencies,
+      List<Resource> resources,
+      List<String> build,
+      List<String> create,
+      BiConsumer<String, Map<String, Object>> fields) {}
+
+  /** A {@code network} or {@code volume}, with the flags of its create command. */
+  public record Resource(String kind, String name, boolean external, List<String> flags) {}
+}
