@@ -246,6 +246,20 @@ class SameAsJvmTest {
   }
 
   @Test
+  void composePrintsAlike() throws IOException {
+    Path shop = Path.of("../simulator/swarm/src/test/resources/compose-projects/shop");
+    String files = Json.compact(BothPlatforms.files(shop));
+    both.open("{scenario: 1, name: shop, cluster: {managers: 1}, files: " + files + "}");
+
+    assertContains("storefront Started", docker("compose up -d"));
+    docker("inspect root-db-1 root-api-1 storefront");
+    assertContains("Recreated", docker("compose -f compose.yaml -f changed.yaml up -d"));
+    docker("compose ps");
+    docker("compose logs --tail 2");
+    assertContains("root_data Removed", docker("compose down -v"));
+  }
+
+  @Test
   void passwordHashesAreEqual() {
     both.open(SWARM);
     assertContains("me:$2y$", docker("run httpd htpasswd -Bbn me secret"));

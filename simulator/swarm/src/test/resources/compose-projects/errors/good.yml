@@ -1,0 +1,1 @@
+services: {web: {image: nginx, ports: ["80:80"]}}

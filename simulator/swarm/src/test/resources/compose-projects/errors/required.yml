@@ -1,0 +1,1 @@
+services: {web: {image: "nginx:${TAG:?choose one}"}}

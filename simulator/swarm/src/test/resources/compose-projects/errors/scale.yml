@@ -1,0 +1,1 @@
+services: {web: {image: nginx, container_name: one, scale: 2}}
