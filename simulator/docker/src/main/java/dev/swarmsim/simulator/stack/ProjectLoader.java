@@ -97,9 +97,9 @@ public record ProjectLoader(
   }
 
   private Mapping document(String path) throws ComposeException {
-    String missing = "compose file \"%1$s\" is invalid: open %1$s: no such file or directory";
-    String text =
-        read(path).orElseThrow(() -> new IllegalArgumentException(missing.formatted(path)));
+    String missing =
+        "compose file \"%1$s\" is invalid: open %1$s: no such file or directory".formatted(path);
+    String text = read(path).orElseThrow(() -> new IllegalArgumentException(missing));
     Matcher tag = TAG.matcher(text);
     if (tag.find()) {
       throw new UnsupportedOperationException("the tag " + tag.group(1));
