@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.kubeadm;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** etcd's flags with the prefix {@code experimental-} (etcd 3.6.5, {@code embed/config.go}). */
 final class ExperimentalFlags {
@@ -10,12 +11,11 @@ final class ExperimentalFlags {
 
   private ExperimentalFlags() {}
 
-  /** Returns their names, in the form of {@link KnownFlags}. */
-  static String names() {
-    return PREFIX
-        + KnownFlags.ETCD_ALIASED.strip().replaceAll("\\s+", " " + PREFIX)
-        + " "
-        + String.join(" ", KnownFlags.ETCD_GATES.keySet());
+  /** Returns their names, in the form of {@link PlaneProgram#flags}. */
+  static List<String> names() {
+    Stream<String> aliases =
+        PlaneProgram.FLAGS.get("etcd aliased").stream().map(flag -> PREFIX + flag);
+    return Stream.concat(aliases, PlaneProgram.FLAGS.get("etcd gated").stream()).toList();
   }
 
   /**
@@ -25,7 +25,7 @@ final class ExperimentalFlags {
    */
   static void rename(SortedMap<String, String> flags) {
     for (String old : List.copyOf(flags.keySet())) {
-      if (KnownFlags.ETCD_GATES.containsKey(old)) {
+      if (PlaneProgram.FLAGS.get("etcd gated").contains(old)) {
         checkGate(old, flags.get(old), flags.getOrDefault("feature-gates", ""));
       } else if (old.startsWith(PREFIX)) {
         String name = old.substring(PREFIX.length());
@@ -42,7 +42,7 @@ final class ExperimentalFlags {
   }
 
   private static void checkGate(String flag, String value, String gates) {
-    String gate = KnownFlags.ETCD_GATES.get(flag);
+    String gate = PlaneProgram.FLAGS.get("gate of " + flag).getFirst();
     if (gates.contains(gate)) {
       boolean isOn = gates.matches("(.*,)? *" + gate + " *= *[1tT].*");
       throw new PlaneLaunch.Rejected(

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.plane.ElectedProcess;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.kubectl.ApiEndpoint;
+import dev.swarmsim.simulator.wording.NameTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,6 +18,8 @@ public enum PlaneProgram {
   CONTROLLER_MANAGER(
       "kube-controller-manager", MessagePort.CONTROLLER_MANAGER, ElectedProcess.START_NANOS),
   SCHEDULER("kube-scheduler", MessagePort.SCHEDULER, ElectedProcess.START_NANOS);
+
+  static final NameTable FLAGS = new NameTable(PlaneProgram.class, "known-flags.txt");
 
   private final String command;
   private final int healthPort;
@@ -85,14 +88,14 @@ public enum PlaneProgram {
    * Returns the real program's flags, without dashes. One that takes a value ends with {@code =}.
    */
   public List<String> flags() {
-    String all =
+    List<String> own = FLAGS.get(command);
+    List<String> serving = FLAGS.get("serving");
+    Stream<List<String>> groups =
         switch (this) {
-          case ETCD -> KnownFlags.ETCD + KnownFlags.ETCD_ALIASED + ExperimentalFlags.names();
-          case API_SERVER -> KnownFlags.SERVING + KnownFlags.API_SERVER;
-          case CONTROLLER_MANAGER ->
-              KnownFlags.SERVING + KnownFlags.ELECTED + KnownFlags.CONTROLLER_MANAGER;
-          case SCHEDULER -> KnownFlags.SERVING + KnownFlags.ELECTED + KnownFlags.SCHEDULER;
+          case ETCD -> Stream.of(own, FLAGS.get("etcd aliased"), ExperimentalFlags.names());
+          case API_SERVER -> Stream.of(serving, own);
+          case CONTROLLER_MANAGER, SCHEDULER -> Stream.of(serving, FLAGS.get("elected"), own);
         };
-    return List.of(all.replace('\n', ' ').strip().split(" ", -1));
+    return groups.flatMap(List::stream).toList();
   }
 }
