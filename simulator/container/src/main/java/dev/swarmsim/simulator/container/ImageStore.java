@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * for the same pull, and later uses find the image. After a failed pull the next use retries.
  */
 public final class ImageStore {
-  /** Pulls of public images that have not been turned into images yet, by tag. */
+  /** Pulls of public images that have not been turned into images yet, by tag and digest. */
   private final TreeMap<String, Pull> pulls = new TreeMap<>();
 
   private final TreeMap<String, StoredImage> byId = new TreeMap<>();
@@ -52,10 +52,22 @@ public final class ImageStore {
    */
   public Pull fetch(String image, long nowNanos, Supplier<Pull> begin) {
     settle(nowNanos);
-    String name = ImageName.of(image).tagged();
-    return names.containsKey(name)
-        ? new Pull(nowNanos, true)
-        : pulls.computeIfAbsent(name, absent -> begin.get());
+    ImageName name = ImageName.of(image);
+    if (names.containsKey(name.pinnedOrTagged())) {
+      return new Pull(nowNanos, true);
+    }
+    boolean hasLayers = hasPulled(name, nowNanos);
+    return pulls.computeIfAbsent(
+        name.tagged() + name.digest().map(digest -> "@" + digest).orElse(""),
+        absent -> hasLayers ? new Pull(nowNanos, true) : begin.get());
+  }
+
+  /** Returns whether the public image of a name is here, by its tag or by any digest. */
+  public boolean hasPulled(ImageName name, long nowNanos) {
+    settle(nowNanos);
+    String id = name.imageId();
+    return namesOf(id)
+        .anyMatch(own -> own.equals(name.tagged()) || own.startsWith(name.repository() + "@"));
   }
 
   /** Ends the pulls that are due. */
@@ -63,10 +75,10 @@ public final class ImageStore {
     if (pulls.isEmpty()) {
       return;
     }
-    for (String tag : List.copyOf(pulls.keySet())) {
-      Pull pull = pulls.get(tag);
-      if (pull.readyNanos() <= nowNanos && pulls.remove(tag).succeeds()) {
-        ImageName name = ImageName.of(tag);
+    for (String reference : List.copyOf(pulls.keySet())) {
+      Pull pull = pulls.get(reference);
+      if (pull.readyNanos() <= nowNanos && pulls.remove(reference).succeeds()) {
+        ImageName name = ImageName.of(reference);
         addPulled(new PublicImage(name), name, name.manifestDigest(), pull.readyNanos());
       }
     }
@@ -102,11 +114,7 @@ public final class ImageStore {
   /** Finds an image by name, digest, id or id prefix. */
   public Optional<StoredImage> find(String reference, long nowNanos) {
     settle(nowNanos);
-    ImageName name = ImageName.of(reference);
-    // Any digest denotes the one version that a public tag has.
-    return named(name.pinnedOrTagged())
-        .or(() -> named(name.tagged()).filter(stored -> stored.id().equals(name.imageId())))
-        .or(() -> withIdPrefix(reference));
+    return named(ImageName.of(reference).pinnedOrTagged()).or(() -> withIdPrefix(reference));
   }
 
   private Optional<StoredImage> named(String name) {

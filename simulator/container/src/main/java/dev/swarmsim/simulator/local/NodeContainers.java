@@ -204,7 +204,7 @@ public final class NodeContainers implements EngineContainers {
     return containers()
         .images()
         .find(reference, host.nowNanos())
-        .orElseThrow(() -> ContainerErrors.noSuchImage(ImageName.of(reference).tagged()))
+        .orElseThrow(() -> ContainerErrors.noSuchImage(ImageName.of(reference).pinnedOrTagged()))
         .image();
   }
 

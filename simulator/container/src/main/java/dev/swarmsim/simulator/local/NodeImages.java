@@ -53,7 +53,7 @@ public final class NodeImages implements EngineImages {
   private LocalImage require(String reference) {
     return content
         .image(reference)
-        .orElseThrow(() -> ContainerErrors.noSuchImage(ImageName.of(reference).tagged()));
+        .orElseThrow(() -> ContainerErrors.noSuchImage(ImageName.of(reference).pinnedOrTagged()));
   }
 
   @Override

@@ -78,7 +78,7 @@ public final class NodeRegistries implements EngineRegistries {
             .orElseGet(() ->
                 access().needsPush(name)
                     ? access().pull(name, login, behaviour, random)
-                    : pullPublic(name, behaviour, random));
+                    : pullPublic(reference, behaviour, random));
     return new ImageTransfer(
         download.refusal(),
         download.upToDate(),
@@ -93,23 +93,24 @@ public final class NodeRegistries implements EngineRegistries {
               publish("pull", reference, name);
               return content
                   .image(reference)
-                  .or(() -> content.image(name.tagged()))
-                  .orElseThrow(() -> ContainerErrors.noSuchImage(name.tagged()))
+                  .orElseThrow(() -> ContainerErrors.noSuchImage(name.pinnedOrTagged()))
                   .info();
             }));
   }
 
   private RegistryAccess.Download pullPublic(
-      ImageName name, Behaviour.Image behaviour, RandomGenerator random) {
+      String reference, Behaviour.Image behaviour, RandomGenerator random) {
+    ImageName name = ImageName.of(reference);
     long now = host.nowNanos();
-    Optional<Image> local = store().find(name.tagged(), now).map(ImageStore.StoredImage::image);
-    boolean here = local.isPresent();
-    boolean upToDate = here && local.get().isPublic();
+    Optional<Image> local =
+        store().find(name.pinnedOrTagged(), now).map(ImageStore.StoredImage::image);
+    boolean here = local.isPresent() || store().hasPulled(name, now);
+    boolean upToDate = local.isPresent() && local.get().isPublic();
     ImageStore.Pull pull =
         here
             ? new ImageStore.Pull(
                 now + LATENCY_NANOS, !platform().failsRegistryRequest() && !behaviour.missing())
-            : store().fetch(name.tagged(), now, () -> access().host().pull(behaviour, random));
+            : store().fetch(reference, now, () -> access().host().pull(behaviour, random));
     Optional<EngineException> error =
         pull.succeeds() ? Optional.empty() : Optional.of(error(name, behaviour));
     return new RegistryAccess.Download(

@@ -7,7 +7,7 @@ import java.util.Optional;
  * registry:5000/team/app:v1@sha256:...}.
  *
  * @param repository the short form without the default registry, such as {@code nginx}
- * @param tag defaults to {@code latest}
+ * @param tag defaults to {@code latest}; beside a digest, it only selects the made-up content
  * @param digest {@code sha256:...}, if given
  */
 public record ImageName(String repository, String tag, Optional<String> digest) {
