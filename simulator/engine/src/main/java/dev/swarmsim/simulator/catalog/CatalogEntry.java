@@ -100,6 +100,26 @@ public record CatalogEntry(ImageConfig config, Variant variant, List<String> sta
         .map(lines -> PARSED.computeIfAbsent(name.tagged(), _ -> parse(lines, name.tag())));
   }
 
+  /**
+   * Returns the variables of which the real entrypoint needs one to initialize its data, the usual
+   * one first. Empty if it needs none, or if the arguments run something other than its server.
+   */
+  public static List<String> requiredVariables(ImageName name, List<String> arguments) {
+    List<String> command =
+        of(name).map(entry -> List.copyOf(entry.config.process().getArgsList())).orElse(List.of());
+    boolean serves =
+        arguments.isEmpty()
+            || arguments.getFirst().startsWith("-")
+            || command.contains(arguments.getFirst());
+    if (!serves || arguments.stream().anyMatch(word -> word.matches("--help|--version|-V"))) {
+      return List.of();
+    }
+    return values(Resource.LINES.getOrDefault(name.repository(), List.of()), "requires")
+        .flatMap(names -> ((List<?>) names).stream())
+        .map(String::valueOf)
+        .toList();
+  }
+
   private static CatalogEntry parse(List<String> lines, String tag) {
     Variant variant =
         values(lines, "variant")

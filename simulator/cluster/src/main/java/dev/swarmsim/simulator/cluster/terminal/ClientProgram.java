@@ -35,8 +35,6 @@ final class ClientProgram implements CommandConsole {
   private static final Map<String, String> DOCKER_VARIABLES =
       new TreeMap<>(
           Map.of(
-              "DOCKER_HOST",
-              "|unix:///(var/)?run/docker\\.sock",
               "DOCKER_CONTEXT",
               "|default",
               "DOCKER_API_VERSION",
@@ -46,34 +44,40 @@ final class ClientProgram implements CommandConsole {
 
   private final ProgramCall call;
   private final TerminalMachine machine;
+  private final List<String> arguments;
   private final StringBuilder stdout = new StringBuilder();
   private final StringBuilder stderr = new StringBuilder();
   private Optional<String> input = Optional.empty();
   private Optional<Gap> gap = Optional.empty();
   private Optional<ContainerLogin> login = Optional.empty();
 
-  private ClientProgram(ProgramCall call) {
+  private ClientProgram(ProgramCall call, TerminalMachine machine, List<String> arguments) {
     this.call = call;
-    this.machine = TerminalMachine.of(call);
+    this.machine = machine;
+    this.arguments = arguments;
   }
 
   static CompletableFuture<Integer> start(ProgramCall call) {
-    var program = new ClientProgram(call);
     return call.turn()
-        .thenCompose(due -> program.machine.terminal().act(program.machine.line(), program::run));
+        .thenCompose(due -> DockerHosts.connect(call, (on, words) -> act(call, on, words)));
+  }
+
+  private static CompletableFuture<Integer> act(
+      ProgramCall call, TerminalMachine machine, List<String> arguments) {
+    return machine.terminal().act(machine.line(), new ClientProgram(call, machine, arguments)::run);
   }
 
   private CompletableFuture<Integer> run() {
     DOCKER_VARIABLES.forEach(this::requireUsualValue);
     machine
         .system()
-        .flatMap(own -> own.noteOnCommand(call.name(), call.arguments()))
+        .flatMap(own -> own.noteOnCommand(call.name(), arguments))
         .ifPresent(call::note);
+    RequiredVariables.note(call, arguments).ifPresent(machine.line()::remark);
     if (call.isRedirected() || !call.variables().equals(machine.logins().environment())) {
       machine.line().usedShell();
     }
-    String line =
-        call.arguments().stream().map(DockerCommandLine::quote).collect(Collectors.joining(" "));
+    String line = arguments.stream().map(DockerCommandLine::quote).collect(Collectors.joining(" "));
     Consumer<CommandClient.Result> observers =
         machine.cluster().setup().events().commandBegan(call.name(), machine.name(), line);
     Consumer<CommandClient.Result> listener =
@@ -106,7 +110,7 @@ final class ClientProgram implements CommandConsole {
     CommandClient client = machine.terminal().context().clients().apply(call.name());
     CommandClient.Running running =
         client instanceof ConsoleClient own
-            ? own.start(machine.name(), listener.arguments(call.name(), call.arguments()), this)
+            ? own.start(machine.name(), listener.arguments(call.name(), arguments), this)
             : client.start(machine.name(), line);
     call.onInterrupt(running.interrupt());
     return running
@@ -130,7 +134,7 @@ final class ClientProgram implements CommandConsole {
     String value = call.variables().getOrDefault(name, "");
     if (call.name().equals(EngineClient.NAME) && !value.matches(usual)) {
       throw new IllegalArgumentException(
-          "%s=%s is not supported; unset it. For another machine, use ssh".formatted(name, value));
+          "%s=%s is not supported; unset it. For another machine, use -H".formatted(name, value));
     }
   }
 

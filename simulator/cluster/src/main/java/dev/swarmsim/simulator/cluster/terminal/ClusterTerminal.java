@@ -57,6 +57,7 @@ public final class ClusterTerminal implements ShellClient {
   private Optional<TerminalLine> acting = Optional.empty();
   private TerminalRules rules = TerminalRules.NONE;
   private int faults;
+  private int usesOfTcp;
 
   /** Creates a terminal whose machines have the inline files of a scenario in their home. */
   public ClusterTerminal(StepContext context, ScenarioFiles files) {
@@ -304,6 +305,11 @@ public final class ClusterTerminal implements ShellClient {
     return context.cluster().infrastructure().names().contains(name)
         ? name
         : context.cluster().orchestrator().nodeName(name);
+  }
+
+  /** Counts a connection to a daemon's TCP port, and returns whether it is the first. */
+  boolean isFirstUseOfTcp() {
+    return usesOfTcp++ == 0;
   }
 
   StepContext context() {

@@ -6,7 +6,6 @@ import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.shell.Script;
 import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.container.shell.ShellState;
-import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
 import dev.swarmsim.simulator.container.utility.Copy;
 import java.util.List;
@@ -21,8 +20,9 @@ import java.util.regex.Pattern;
 
 /** {@code ssh} and {@code scp} between the machines. They need no key, and every user is root. */
 final class RemotePrograms {
+  static final long CONNECT_TIMEOUT_NANOS = 10_000_000_000L;
+
   private static final int SSH_FAILED = 255;
-  private static final long CONNECT_TIMEOUT_NANOS = 10_000_000_000L;
   private static final Pattern REMOTE_PATH = Pattern.compile("([^/:]+):(.*)");
 
   /** The options that only concern keys, prompts and terminals. */
@@ -83,13 +83,9 @@ final class RemotePrograms {
                 destination.contains("@")
                     ? destination.substring(0, destination.indexOf('@'))
                     : "root");
-    ContainerNetwork network = local.network();
-    List<String> address =
-        network.resolve(host.equals("localhost") ? local.name() : local.terminal().nodeName(host));
-    List<String> names = local.cluster().infrastructure().names();
-    Optional<String> name =
-        names.stream().filter(one -> network.resolve(one).equals(address)).findFirst();
-    if (name.isEmpty()) {
+    Optional<TerminalMachine> found = local.find(host);
+    if (found.isEmpty()) {
+      List<String> names = local.cluster().infrastructure().names();
       throw new IllegalArgumentException(
           "%s is no machine of this cluster, which has %s%s"
               .formatted(
@@ -97,18 +93,19 @@ final class RemotePrograms {
                   String.join(", ", names.subList(0, Math.min(9, names.size()))),
                   names.size() > 9 ? " and more" : ""));
     }
-    TerminalMachine remote = local.other(name.get());
-    // From a machine that is off, the user connects from outside.
-    if (!remote.hardware().powered()
-        || (local.hardware().powered() && network.pingNanos(address.getFirst()).isEmpty())) {
+    TerminalMachine remote = found.get();
+    if (!local.reaches(remote)) {
       return call.sleep(CONNECT_TIMEOUT_NANOS)
           .thenApply(over -> {
-            call.printError(
-                "ssh: connect to host %s port 22: Connection timed out\n".formatted(host));
+            call.printError(timedOut(host) + "\n");
             return SSH_FAILED;
           });
     }
     return work.apply(remote, shellOf(user, remote, call));
+  }
+
+  static String timedOut(String host) {
+    return "ssh: connect to host %s port 22: Connection timed out".formatted(host);
   }
 
   /** Runbooks name the home directory of a user, so each user gets one. */

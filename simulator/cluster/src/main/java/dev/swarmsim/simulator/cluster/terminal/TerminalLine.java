@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -60,6 +62,7 @@ public final class TerminalLine {
   private final String text;
   private final Listener listener;
   private final Deque<OpenPart> parts = new ArrayDeque<>();
+  private final Set<String> remarks = new TreeSet<>();
   private final CompletableFuture<CommandClient.Result> result = new CompletableFuture<>();
   private Optional<ShellLine> shell = Optional.empty();
   private Optional<Edit> edit = Optional.empty();
@@ -126,7 +129,11 @@ public final class TerminalLine {
 
   void end(int status) {
     edit = Optional.empty();
-    result.complete(new CommandClient.Result(status, stream(false), stream(true)));
+    String errors = stream(true);
+    for (String remark : remarks) {
+      errors = errors.replace(remark, "");
+    }
+    result.complete(new CommandClient.Result(status, stream(false), errors));
   }
 
   /** Sends Ctrl-C. */
@@ -174,6 +181,14 @@ public final class TerminalLine {
     characters += rest.length();
     if (characters > MAX_OUTPUT_CHARACTERS) {
       dropOldest();
+    }
+  }
+
+  /** Shows a note once. It is no part of the result, which a step adds to the trace hash. */
+  void remark(String note) {
+    String shown = "swarmsim: " + note + "\n";
+    if (remarks.add(shown)) {
+      write(shown, true);
     }
   }
 

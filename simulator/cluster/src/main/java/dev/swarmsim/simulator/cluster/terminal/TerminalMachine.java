@@ -47,6 +47,26 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
         .orElse(this);
   }
 
+  /** Returns the machine that has a name or address. */
+  Optional<TerminalMachine> find(String host) {
+    ContainerNetwork network = network();
+    List<String> address =
+        network.resolve(host.matches("localhost|127\\.0\\.0\\.1") ? name : terminal.nodeName(host));
+    return cluster().infrastructure().names().stream()
+        .filter(one -> network.resolve(one).equals(address))
+        .findFirst()
+        .map(this::other);
+  }
+
+  /**
+   * Returns whether packets reach a machine. If this one is off, the user connects from outside.
+   */
+  boolean reaches(TerminalMachine remote) {
+    return remote.hardware().powered()
+        && (!hardware().powered()
+            || network().pingNanos(network().resolve(remote.name).getFirst()).isPresent());
+  }
+
   ShellLogins logins() {
     return terminal.logins(name);
   }
@@ -135,6 +155,12 @@ record TerminalMachine(ClusterTerminal terminal, TerminalLine line, String name)
       return Optional.of(
           "only a cluster with static pods has it; serve one with --static-pods, or set"
               + " \"static-pods: true\" under \"cluster\"");
+    } else if (first.equals("winpty")) {
+      return Optional.of("only Git Bash on Windows needs winpty; type the command without it");
+    } else if (first.matches("aws|az|doctl|docker-cloud|eksctl|gcloud")) {
+      return Optional.of(
+          "clouds are not simulated; use %s on this cluster, and the image registry:2 as a registry"
+              .formatted(client));
     } else if (first.equals("history")) {
       return Optional.of("the arrow keys recall earlier lines");
     } else if (first.matches("apt|apt-get|apt-mark|yum|dnf|apk|snap")) {

@@ -1,0 +1,65 @@
+package dev.swarmsim.simulator.cluster.terminal;
+
+import dev.swarmsim.simulator.catalog.CatalogEntry;
+import dev.swarmsim.simulator.cluster.EngineClient;
+import dev.swarmsim.simulator.container.shell.ProgramCall;
+import dev.swarmsim.simulator.engine.ImageName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds a docker command that starts a database without the password that the real image needs. */
+final class RequiredVariables {
+  private static final Pattern VARIABLE = Pattern.compile("(?s)(?:--env=|-[diPqt]*e=?)(.+)");
+  private static final Pattern TAKES_NEXT_WORD =
+      Pattern.compile(
+          "-[diPqt]*[acehlmpuvw]|--(?!(detach|init|interactive|no-healthcheck|no-resolve-image"
+              + "|oom-kill-disable|privileged|publish-all|quiet|read-only|rm|tty|with-registry-auth)$)[^=]+");
+
+  private RequiredVariables() {}
+
+  /**
+   * Returns a note if the real entrypoint would exit. The content of an env file is not examined.
+   */
+  static Optional<String> note(ProgramCall call, List<String> words) {
+    int named = !words.isEmpty() && words.getFirst().matches("container|service") ? 1 : 0;
+    if (!call.name().equals(EngineClient.NAME)
+        || words.size() <= named
+        || !words.get(named).matches("run|create")) {
+      return Optional.empty();
+    }
+    var entries = new ArrayList<String>();
+    int next = named + 1;
+    while (next < words.size() - 1 && words.get(next).startsWith("-")) {
+      String flag = words.get(next++);
+      flag += TAKES_NEXT_WORD.matcher(flag).matches() ? "=" + words.get(next++) : "";
+      Matcher variable = VARIABLE.matcher(flag);
+      if (variable.matches()) {
+        entries.add(variable.group(1));
+      } else if (flag.matches("(?s)--(entrypoint|env-file|help)(=.*)?")) {
+        return Optional.empty();
+      }
+    }
+    if (next >= words.size()) {
+      return Optional.empty();
+    }
+    ImageName image = ImageName.of(words.get(next));
+    List<String> required =
+        CatalogEntry.requiredVariables(image, words.subList(next + 1, words.size()));
+    if (required.isEmpty() || entries.stream().anyMatch(entry -> sets(entry, required, call))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the real %s would exit if its data directory is empty, because %s is not set"
+            .formatted(image.repository(), required.getFirst()));
+  }
+
+  /** An entry without a value takes that of the shell. An empty value counts as none. */
+  private static boolean sets(String entry, List<String> required, ProgramCall call) {
+    String[] sides = entry.split("=", 2);
+    String value = sides.length > 1 ? sides[1] : call.variables().getOrDefault(entry, "");
+    return required.contains(sides[0]) && !value.isEmpty();
+  }
+}
