@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -263,6 +264,23 @@ class SameAsJvmTest {
   void passwordHashesAreEqual() {
     both.open(SWARM);
     assertContains("me:$2y$", docker("run httpd htpasswd -Bbn me secret"));
+  }
+
+  /** {@code CourseNotesTest} explains these files, and checks what their lines show. */
+  @ParameterizedTest
+  @ValueSource(strings = {"docker.txt", "kubernetes.txt", "compose.txt"})
+  void courseNotesPrintAlike(String file) throws IOException {
+    String session =
+        Files.readString(Path.of("../simulator/runner/src/test/resources/course-notes", file));
+    both.open(
+        "{scenario: 1, name: notes, cluster: " + session.lines().findFirst().orElseThrow() + "}");
+
+    Matcher typed = Pattern.compile("(?m)^(\\w+)\\$ (.*(?:\n> .*)*)").matcher(session);
+    while (typed.find()) {
+      both.execute("type", "shell", typed.group(1), typed.group(2).replace("\n> ", "\n"));
+      // A line is interrupted after 30 s, so this lets the cluster settle for the next one.
+      both.pass(15);
+    }
   }
 
   @Test
