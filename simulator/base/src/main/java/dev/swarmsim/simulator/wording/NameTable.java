@@ -32,13 +32,9 @@ public final class NameTable {
         throw new UncheckedIOException(unreadable);
       }
     }
-    return get(text, key);
-  }
-
-  /** Like {@link #get(String)}, for the rows of a text. */
-  public static List<String> get(String table, String key) {
+    
     var names = new ArrayList<String>();
-    for (String row : table.lines().filter(line -> !line.matches("#.*|")).toList()) {
+    for (String row : text.lines().filter(line -> !line.matches("#.*|")).toList()) {
       String[] sides = row.split(": ", 2);
       if (key.equals("*") || List.of(sides[0].split(", ", -1)).contains(key)) {
         names.addAll(List.of(sides[1].split(" ", -1)));

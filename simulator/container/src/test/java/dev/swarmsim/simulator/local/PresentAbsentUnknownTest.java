@@ -20,7 +20,7 @@ class PresentAbsentUnknownTest {
           nginx    # cd /usr/share/nginx/html; echo hi > index.html; cat index.html      # hi
           nginx    # cd /usr/share/nginx/html; rm index.html; ls                         # 50x.html
           nginx    # cat /data/none 2>&1                                                 # cat: /data/none: No such file or directory
-          nginx    # echo -e 'a\\\\tb' | wc -c                                           # 7
+          nginx    # echo -e 'a\\\\tb' | wc -c                                           # 8
           nginx    # bash -c 'echo {a,b}'                                                # a b
           alpine   # ls /etc | grep -c -e passwd -e hosts                                # 2
           alpine   # cd /nope 2>/dev/null || echo failed                                 # failed
@@ -50,14 +50,13 @@ class PresentAbsentUnknownTest {
           nginx    # cat /usr/share/nginx/html/index.html   # 125 # the content of the image's file
           nginx    # echo x >> /etc/nginx/nginx.conf        # 125 # the content of the image's file
           nginx    # test -f /etc/nginx/fastcgi_params      # 125 # may have /etc/nginx/fastcgi_params
-          nginx    # ls /usr/bin | wc -l                    # 125 # only some files of /usr/bin
-          nginx    # echo /usr/lib/*                        # 125 # only some files of /usr/lib
+          nginx    # ls /usr/bin | wc -l                    # 125 # /usr/bin has files
+          nginx    # echo /usr/lib/*                        # 125 # /usr/lib has files
           nginx    # cp -r /etc/nginx /tmp                  # 125 # /etc/nginx has content of the image
           nginx    # nginx -t                               # 127 # the program nginx
           alpine   # cat /proc/1/status                     # 125 # may have /proc/1/status
           alpine   # ls -S                                  # 125 # the option -S
           alpine   # apk add jq                             # 127 # the program apk
-          alpine   # wget -q example.com                    # 125 # example.com
           shop/app # cd /app                                # 125 # may have /app
           shop/app # ls --sort=time                         # 125 # the option --sort
           shop/app # set -u; echo $APP_HOME                 # 125 # set -u

@@ -95,7 +95,7 @@ final class ClientProgram implements CommandConsole {
     if (gap.isEmpty() || result.exitCode() == ShellLine.INTERRUPTED) {
       login
           .filter(any -> result.exitCode() == 0)
-          .ifPresent(asked -> ContainerShell.enter(call, machine, asked));
+          .ifPresent(asked -> ContainerShell.enter(call, machine.name(), asked));
       return CompletableFuture.completedFuture(result.exitCode());
     }
     String lacking = gap.get().sentence().replaceFirst("^swarmsim: ", "");

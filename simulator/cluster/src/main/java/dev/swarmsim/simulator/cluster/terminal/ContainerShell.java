@@ -60,8 +60,9 @@ record ContainerShell(TerminalMachine outer, Opened opened) implements ShellMach
     }
   }
 
-  /** Moves the terminal of a client that has ended. */
-  static void enter(ProgramCall call, TerminalMachine from, ContainerLogin login) {
+  /** Moves the terminal of a client that has ended, and that has talked to a machine. */
+  static void enter(ProgramCall call, String server, ContainerLogin login) {
+    TerminalMachine from = TerminalMachine.of(call);
     var plan =
         new ExecPlan(
             List.of(login.shell()),
@@ -74,7 +75,7 @@ record ContainerShell(TerminalMachine outer, Opened opened) implements ShellMach
             false);
     Optional<EnteredContainer> entered =
         from.cluster()
-            .containers(login.machine().isEmpty() ? from.name() : login.machine())
+            .containers(login.machine().isEmpty() ? server : login.machine())
             .flatMap(runtime -> runtime.withId(login.containerId()))
             .map(found -> found.lifecycle().enter(plan, login.directory()));
     var opened = new Opened(login, entered);

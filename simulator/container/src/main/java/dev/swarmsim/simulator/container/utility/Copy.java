@@ -52,7 +52,8 @@ public final class Copy {
           sources.stream().noneMatch(files::isBehindFile)
               && !files.isBehindFile(target + (ofDirectory ? "/" : "")),
           "a path through a file");
-      ToolOptions.require(!options.has("T") || !isDirectory(files, target), "-T with a directory");
+      ToolOptions.require(!target.endsWith("/") || files.isTaken(target), "a new target that ends with a slash");
+ ToolOptions.require(!options.has("T") || !isDirectory(files, target), "-T with a directory");
       ToolOptions.require(
           !options.has("v")
               || (sources.stream().allMatch(files::exists)
@@ -85,8 +86,7 @@ public final class Copy {
     ToolOptions.require(!files.isBehindFile(to), "a path through a file");
     Operands.check(
         !directory || move || options.has("r") || options.has("a"),
-        call.wording("-r not specified; omitting directory '%s'", "omitting directory '%s'")
-            .formatted(source));
+        call.wording("-r not specified; omitting directory '%s'", "omitting directory '%s'").formatted(source));
     requireRoom(source, to, directory);
     ToolOptions.require(!options.has("v") || move || !directory, "-v for a directory");
     SortedMap<String, String> entries = read(files, source, true, move);

@@ -148,10 +148,14 @@ final class TarUtility {
     }
     SortedMap<String, String> entries = Tar.read(content, ArchiveBudget.FILES);
     List<Tar.Member> members = Tar.list(content);
+    // GNU's tar enters the directory for the first member.
+    if (!call.isGnu() || !members.isEmpty()) {
+      enterDirectory();
+    }
     if (options.has("t") || options.has("v")) {
       members.forEach(member -> call.print(row(member)));
     }
-    if (options.has("x")) {
+    if (options.has("x") && !members.isEmpty()) {
       Copy.write(files, directory + "/.", entries);
       members.stream()
           .filter(member -> !options.has("m"))

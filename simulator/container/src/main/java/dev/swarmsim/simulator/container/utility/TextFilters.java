@@ -110,10 +110,14 @@ final class TextFilters {
 
   static int cut(ProgramCall call) {
     ToolOptions options = call.options("d,delimiter= f,fields= c,characters= s");
+    if (!options.has("f") && !options.has("c")) {
+      String needed = "a list of bytes, characters, or fields";
+ return call.isGnu() ? call.misused("you must specify " + needed) : call.fail("expected " + needed);
+    }
     String delimiter = options.text("d").orElse("\t");
     ToolOptions.require(delimiter.length() == 1, "the delimiter " + delimiter);
     ToolOptions.require(
-        options.all("f").size() + options.all("c").size() == 1, "a call without one -f or -c");
+        options.all("f").size() + options.all("c").size() == 1, "a second list");
     ToolOptions.require(
         options.has("f") || !(options.has("d") || options.has("s")), "-c with -d or -s");
     String list = options.text("f").or(() -> options.text("c")).orElseThrow();
