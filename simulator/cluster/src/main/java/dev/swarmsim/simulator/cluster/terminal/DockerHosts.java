@@ -19,8 +19,6 @@ final class DockerHosts {
   private static final String INVALID = "Failed to initialize: unable to resolve docker endpoint: ";
   private static final String NO_DAEMON =
       "Cannot connect to the Docker daemon at %s. Is the docker daemon running?";
-  private static final String NO_HOST =
-      "error during connect: Head \"http://%1$s:%2$s/_ping\": dial tcp: lookup %1$s: no such host";
   private static final String NO_SSH =
       "error during connect: Head \"http://docker.example.com/_ping\": command [ssh -- %s docker"
           + " system dial-stdio] has exited with exit status 255, make sure the URL is valid, and"
@@ -76,7 +74,10 @@ final class DockerHosts {
     Optional<TerminalMachine> remote = local.find(host);
     if (remote.isEmpty() && !host.matches("[\\d.]+")) {
       String unknown = "ssh: Could not resolve hostname " + host + ": Name or service not known";
-      return fail(call, ssh ? NO_SSH.formatted(host, unknown) : NO_HOST.formatted(host, port));
+      String noHost =
+          "error during connect: Head \"http://%1$s:%2$s/_ping\": dial tcp: lookup %1$s: no such host"
+              .formatted(host, port);
+      return fail(call, ssh ? NO_SSH.formatted(host, unknown) : noHost);
     } else if (remote.isEmpty() || !local.reaches(remote.get())) {
       String error = ssh ? NO_SSH.formatted(host, RemotePrograms.timedOut(host)) : refused;
       return call.sleep(RemotePrograms.CONNECT_TIMEOUT_NANOS).thenCompose(due -> fail(call, error));
