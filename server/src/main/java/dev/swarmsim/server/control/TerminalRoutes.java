@@ -71,7 +71,7 @@ public final class TerminalRoutes {
           JsonObject response =
               result(ended.exitCode(), ended.stdout(), ended.stderr(), now)
                   .put("plain", line.isPlain());
-          if (!ended.stdout().isEmpty() && !ended.stderr().isEmpty()) {
+          if ((!ended.stdout().isEmpty() && !ended.stderr().isEmpty()) || line.hasRemarks()) {
             response.put("parts", parts(line, Integer.MAX_VALUE));
           }
           return observer.withOutcome(line, text, json(screen(line, response)));

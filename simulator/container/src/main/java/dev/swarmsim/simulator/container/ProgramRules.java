@@ -69,7 +69,7 @@ final class ProgramRules {
         role,
         name -> behaviour.exits().isEmpty() && !name.equals(DEFAULT_COMMAND) && program.lacks(name),
         path ->
-            role == ProgramRule.Role.TASK || role == ProgramRule.Role.UTILITY
+            (role == ProgramRule.Role.TASK || role == ProgramRule.Role.UTILITY)
                 ? mainKnowsFile(path, MountTable.of(spec), program)
                 : knowsFile(path, MountTable.of(spec), program),
         !program.hasUnknownBase(),

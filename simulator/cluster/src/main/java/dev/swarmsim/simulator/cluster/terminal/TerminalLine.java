@@ -184,6 +184,11 @@ public final class TerminalLine {
     }
   }
 
+  /** Returns whether its output has a note that its result lacks. */
+  public boolean hasRemarks() {
+    return !remarks.isEmpty();
+  }
+
   /** Shows a note once. It is no part of the result, which a step adds to the trace hash. */
   void remark(String note) {
     String shown = "swarmsim: " + note + "\n";

@@ -52,8 +52,10 @@ public final class Copy {
           sources.stream().noneMatch(files::isBehindFile)
               && !files.isBehindFile(target + (ofDirectory ? "/" : "")),
           "a path through a file");
-      ToolOptions.require(!target.endsWith("/") || files.isTaken(target), "a new target that ends with a slash");
- ToolOptions.require(!options.has("T") || !isDirectory(files, target), "-T with a directory");
+      ToolOptions.require(
+          !target.endsWith("/") || files.isTaken(target) || !sources.getFirst().endsWith("/"),
+          "two names that end with a slash");
+      ToolOptions.require(!options.has("T") || !isDirectory(files, target), "-T with a directory");
       ToolOptions.require(
           !options.has("v")
               || (sources.stream().allMatch(files::exists)
@@ -70,7 +72,13 @@ public final class Copy {
         call,
         sources,
         "%s",
-        source -> copy(source, options.has("T") ? target : destination(files, source, target)));
+        source -> {
+          String to = options.has("T") ? target : destination(files, source, target);
+          // BusyBox cuts a final slash off when it takes the name for a directory.
+          copy(
+              call.isGnu() || to.equals(target) ? source : source.replaceFirst("(?<=.)/+$", ""),
+              to);
+        });
   }
 
   private void copy(String source, String to) {
@@ -86,7 +94,9 @@ public final class Copy {
     ToolOptions.require(!files.isBehindFile(to), "a path through a file");
     Operands.check(
         !directory || move || options.has("r") || options.has("a"),
-        call.wording("-r not specified; omitting directory '%s'", "omitting directory '%s'").formatted(source));
+        call.wording("-r not specified; omitting directory '%s'", "omitting directory '%s'")
+            .formatted(
+                call.isGnu() || options.has("T") ? source : source.replaceFirst("(?<=.)/+$", "")));
     requireRoom(source, to, directory);
     ToolOptions.require(!options.has("v") || move || !directory, "-v for a directory");
     SortedMap<String, String> entries = read(files, source, true, move);

@@ -26,6 +26,9 @@ final class Grep {
   private final int maxCount;
   private boolean found;
 
+  /** The index of the line that was printed last. BusyBox keeps it from one file to the next. */
+  private int last;
+
   private Grep(ProgramCall call) {
     this.call = call;
     text = call.newText();
@@ -49,6 +52,7 @@ final class Grep {
     before = ToolOptions.count(options.text("B").or(() -> options.text("C")).orElse("0"));
     after = ToolOptions.count(options.text("A").or(() -> options.text("C")).orElse("0"));
     maxCount = options.text("m").map(ToolOptions::count).orElse(Integer.MAX_VALUE);
+    ToolOptions.require(call.isGnu() || !options.has("m") || after == 0, "-m with a context");
     ToolOptions.require(!options.has("o") || before + after == 0, "-o with a context");
   }
 
@@ -107,7 +111,7 @@ final class Grep {
 
   private void print(String name, List<String> lines, BitSet selected) {
     boolean groups = options.has("A") || options.has("B") || options.has("C");
-    int last = -2;
+    last = call.isGnu() ? -2 : last;
     int nearest = selected.nextSetBit(0);
     for (int i = 0; i < lines.size() && nearest >= 0; i++) {
       nearest = nearest < i - after ? selected.nextSetBit(i - after) : nearest;
@@ -115,7 +119,9 @@ final class Grep {
         continue;
       }
       text.add(
-          groups && i != last + 1 && !text.isEmpty() && (call.isGnu() || last >= 0) ? "--\n" : "");
+          groups && i != last + 1 && !text.isEmpty() && (call.isGnu() || before + after > 0)
+              ? "--\n"
+              : "");
       last = i;
       char sign = selected.get(i) ? ':' : '-';
       String prefix = label(name, sign) + (options.has("n") ? (i + 1) + "" + sign : "");

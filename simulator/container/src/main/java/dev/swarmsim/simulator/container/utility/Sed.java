@@ -32,14 +32,20 @@ final class Sed {
     List<String> files = operands.subList(options.has("e") ? 0 : 1, operands.size());
     String text = options.has("e") ? String.join("\n", options.all("e")) : operands.getFirst();
     if (text.matches("s/[^/\\\\]*/[^/\\\\]*")) {
-      return call.fail(call.wording("-e expression #1, char " + text.length() + ": unterminated `s' command", "unmatched '/'"));
+      return call.fail(
+          call.wording(
+              "-e expression #1, char " + text.length() + ": unterminated `s' command",
+              "unmatched '/'"));
     }
     var script = new SedScript(call, text, options.has("E"), options.has("n"));
     if (files.isEmpty() && suffix.isPresent()) {
-      return call.fail("no input files");
+      return call.isGnu() ? 3 + call.fail("no input files") : call.fail("-i requires an argument");
     }
     // BusyBox reads a directory as an empty file.
- ToolOptions.require((!call.isGnu() && suffix.isEmpty()) || files.stream().noneMatch(path -> Operands.isDirectory(call, path)), "a directory as input");
+    ToolOptions.require(
+        (!call.isGnu() && suffix.isEmpty())
+            || files.stream().noneMatch(path -> Operands.isDirectory(call, path)),
+        "a directory as input");
     ChargedText all = call.newText();
     var open = new AtomicBoolean();
     Optional<String> backup = suffix;

@@ -189,7 +189,8 @@ final class SedScript {
     return switch (letter) {
       case "s" -> substitution();
       case "d" -> run -> run.deleted = true;
-      case "p" -> Run::writeLine;
+      // BusyBox ends the line even if the input does not.
+      case "p" -> call.isGnu() ? Run::writeLine : run -> run.write(run.line + "\n");
       case "q" -> run -> run.quits = true;
       case "a" -> run -> run.appended.append(lines);
       case "i" -> run -> run.write(lines);

@@ -136,7 +136,6 @@ final class TarUtility {
         call.wording("%s: Cannot open", "can't open '%s'"),
         archive,
         () -> read.append(call.read(archive)));
-    enterDirectory();
     // The input of an exec is read in lines, which adds a line break to the archive's end.
     String content = read.toString().stripTrailing();
     if (FileContent.isText(content)) {
@@ -166,6 +165,7 @@ final class TarUtility {
   }
 
   private int rejectText(String content) {
+    enterDirectory();
     if (!call.isGnu()) {
       return call.fail("short read");
     }

@@ -39,6 +39,12 @@ record LineResult(long status, String out, String err, String changes) {
             .filter(line -> line.matches("(?!Usage|or:|swarmsim)[\\w.\\[/-]+: .*|\\+ .*"))
             .sorted()
             .collect(Collectors.joining("\n"));
-    return new LineResult(status, out, errors, changes.toString());
+    return new LineResult(
+        status, withoutMetadata(out), errors, withoutMetadata(changes.toString()));
+  }
+
+  /** Keeps the mode, size and name in a row of {@code ls -l}. The rest depends on the computer. */
+  private static String withoutMetadata(String text) {
+    return text.replaceAll("([-d]rw\\S+) +\\d+ \\S+ +\\S+ +(\\S+) \\w+ +\\d+ +[\\d:]+", "$1 $2");
   }
 }
