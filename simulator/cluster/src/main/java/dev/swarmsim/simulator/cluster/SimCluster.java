@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.cluster.reason.Writability;
 import dev.swarmsim.simulator.explain.QuorumRepair;
 import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.host.ContainerRuntime;
+import dev.swarmsim.simulator.host.ListeningPort;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;

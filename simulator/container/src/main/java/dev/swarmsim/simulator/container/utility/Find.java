@@ -13,14 +13,14 @@ import java.util.function.Predicate;
 
 /** {@code find}, which walks a directory tree in the order of its names. */
 final class Find {
-  private final ProgramCall call;
+
   private final FileTree files;
   private final ChargedText text;
   private int minDepth;
   private int maxDepth = Integer.MAX_VALUE;
 
   private Find(ProgramCall call) {
-    this.call = call;
+
     this.files = call.files();
     this.text = call.newText();
   }
