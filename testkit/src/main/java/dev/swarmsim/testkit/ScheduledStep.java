@@ -124,7 +124,16 @@ final class ScheduledStep {
         String machine, String line, Consumer<Result> clients) {
       boolean writable = stage.facts().writable();
       CompletableFuture<Result> running =
-          client.runJudging(machine, line, clients, () -> rejected = true);
+          client.runJudging(
+              machine,
+              line,
+              clients,
+              new Findings() {
+                @Override
+                public void rejected() {
+                  rejected = true;
+                }
+              });
       return running.thenApply(printed -> {
         Outcome outcome = CommandOutcomes.of(line, printed, rejected);
         result = Optional.of(resultOf(outcome, printed));

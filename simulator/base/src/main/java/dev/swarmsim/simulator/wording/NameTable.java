@@ -32,7 +32,7 @@ public final class NameTable {
         throw new UncheckedIOException(unreadable);
       }
     }
-    
+
     var names = new ArrayList<String>();
     for (String row : text.lines().filter(line -> !line.matches("#.*|")).toList()) {
       String[] sides = row.split(": ", 2);

@@ -44,9 +44,9 @@ public record EngineClient(
 
   @Override
   public CompletableFuture<Result> runJudging(
-      String node, String line, Consumer<Result> clients, Runnable rejected) {
+      String node, String line, Consumer<Result> clients, Findings findings) {
     List<String> args = DockerCommandLine.parse(line);
-    return launch(node, docker -> docker.start(args), rejected).result();
+    return launch(node, docker -> docker.start(args), findings).result();
   }
 
   @Override
@@ -60,7 +60,7 @@ public record EngineClient(
    * @param args the arguments after {@code docker}
    */
   public Running start(String node, List<String> args) {
-    return launch(node, docker -> docker.start(args), () -> {});
+    return launch(node, docker -> docker.start(args), Findings.NONE);
   }
 
   @Override
@@ -71,7 +71,7 @@ public record EngineClient(
           var user = new ConsoleUser(console, docker.logins());
           return docker.start(arguments, console.variables(), user, user);
         },
-        () -> {});
+        Findings.NONE);
   }
 
   /** The files and streams of a shell, with the logins of this user. */
@@ -151,10 +151,10 @@ public record EngineClient(
   }
 
   private Running launch(
-      String node, Function<DockerCli, DockerCli.Running> command, Runnable rejected) {
+      String node, Function<DockerCli, DockerCli.Running> command, Findings findings) {
     Optional<Engine> engine = engines.apply(node);
     if (engine.isEmpty()) {
-      rejected.run();
+      findings.rejected();
       String error =
           "Cannot connect to the Docker daemon at tcp://%s:2375. Is the docker daemon running?\n"
               .formatted(node);
@@ -166,8 +166,9 @@ public record EngineClient(
         running
             .result()
             .thenApply(end -> {
+              running.gap().ifPresent(findings::lacked);
               if (running.wasRejected()) {
-                rejected.run();
+                findings.rejected();
               }
               return new Result(end.exitCode(), end.stdout(), end.stderr());
             }),

@@ -35,8 +35,7 @@ final class Attachment implements ProcessStdin {
 
   /** Forwards new output to the client and schedules the next read. */
   void step() {
-    Optional<Shell> shell =
-        over || reader.equals(ExecReader.DISCARD) ? Optional.empty() : processes.evaluate();
+    Optional<Shell> shell = over || !reader.wantsOutput() ? Optional.empty() : processes.evaluate();
     if (shell.isEmpty()) {
       return;
     }

@@ -10,15 +10,33 @@ import dev.swarmsim.simulator.container.utility.Utilities;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * What one process sees of its container's image, other processes and networks.
- *
- * @param startedNanos when it has started. It receives later changes of files itself
- * @param isMain whether it is the main process, which must not be evaluated again from here
+ * What one process sees of its container's image, other processes and networks. It keeps what is
+ * costly to find out, since that needs an evaluation of the main process.
  */
-record ContainerSystem(Processes container, long startedNanos, boolean isMain)
-    implements SystemView {
+final class ContainerSystem implements SystemView {
+  private final Processes container;
+  private final long startedNanos;
+  private final boolean isMain;
+  private Toolset toolset;
+  private ImageFiles imageFiles;
+  private Set<String> removedByMain;
+
+  /**
+   * Creates the view of a process.
+   *
+   * @param startedNanos when it has started. It receives later changes of files itself
+   * @param isMain whether it is the main process, which must not be evaluated again from here
+   */
+  ContainerSystem(Processes container, long startedNanos, boolean isMain) {
+    this.container = container;
+    this.startedNanos = startedNanos;
+    this.isMain = isMain;
+  }
+
   @Override
   public Map<String, MachineProgram> programs() {
     return Utilities.ALL;
@@ -26,6 +44,11 @@ record ContainerSystem(Processes container, long startedNanos, boolean isMain)
 
   @Override
   public Toolset toolset() {
+    toolset = toolset == null ? findToolset() : toolset;
+    return toolset;
+  }
+
+  private Toolset findToolset() {
     ImageProgram program = container.program();
     if (StartChecks.isBusyBox(program.image())) {
       boolean mayHaveGnu =
@@ -37,23 +60,31 @@ record ContainerSystem(Processes container, long startedNanos, boolean isMain)
 
   @Override
   public ImageFiles imageFiles() {
+    imageFiles = imageFiles == null ? findImageFiles() : imageFiles;
+    return imageFiles;
+  }
+
+  private ImageFiles findImageFiles() {
     ImageProgram program = container.program();
     if (program.image().origin().isEmpty()) {
       return ImageFiles.NONE;
     }
-    // A step of a build that was only assumed may have added files anywhere.
-    return program.hasAssumedLayers()
-        ? ImageFiles.of(program.repository(), true).inPart()
-        : ImageFiles.of(program.repository(), !program.hasUnknownBase());
+    // A step of a build that was only assumed may have added and removed files anywhere.
+    ImageFiles listed = ImageFiles.of(program.repository(), !program.hasUnknownBase());
+    return program.hasAssumedLayers() ? listed.onlyDirectories() : listed;
   }
 
   @Override
   public boolean wasRemoved(String path) {
-    return container.wasDeleted(path, startedNanos)
-        || (!isMain
-            && container.mainChanges().stream()
-                .anyMatch(change ->
-                    change.kind() == FileChange.Kind.DELETE && change.path().equals(path)));
+    if (removedByMain == null) {
+      removedByMain =
+          (isMain ? List.<FileChange>of() : container.mainChanges())
+              .stream()
+                  .filter(change -> change.kind() == FileChange.Kind.DELETE)
+                  .map(FileChange::path)
+                  .collect(Collectors.toSet());
+    }
+    return removedByMain.contains(path) || container.wasDeleted(path, startedNanos);
   }
 
   @Override

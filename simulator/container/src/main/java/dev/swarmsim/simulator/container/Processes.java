@@ -230,7 +230,7 @@ final class Processes {
             shell
                 .gap()
                 .or(() ->
-                    shell.assumption().map(unknown -> new Gap("swarmsim cannot run " + unknown))));
+                    shell.assumption().map(unknown -> new Gap(unknown + " is not simulated"))));
   }
 
   /** Returns whether the main process counts as a server from its first unknown command on. */

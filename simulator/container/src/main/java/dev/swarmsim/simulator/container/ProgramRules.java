@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.settings.StartChecks;
@@ -82,7 +83,13 @@ final class ProgramRules {
    * directories that are listed for its image.
    */
   private static boolean knowsFile(String path, MountTable mounts, ImageProgram program) {
-    if (mounts.isMounted(path)) {
+    if (mounts.startsEmpty(path) && mounts.toHost(path).isPresent()) {
+      // Docker copies the image's files into a new volume, and a database writes its own.
+      ImageFiles listed = ImageFiles.of(program.repository(), true);
+      return !listed.isFile(path)
+          && !(path.endsWith("/*")
+              && listed.paths(FileTrees.parent(path)).stream().anyMatch(listed::isFile));
+    } else if (mounts.isMounted(path)) {
       return mounts.toHost(path).filter(OF_THE_MACHINE.asMatchPredicate()).isEmpty();
     } else if (program.image().origin().isEmpty()) {
       return !KERNEL.matcher(path).matches();

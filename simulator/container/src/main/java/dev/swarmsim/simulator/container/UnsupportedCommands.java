@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  *
  * <p>An unknown program may be a server, so its container keeps running. A command that consists
  * only of short-lived utilities fails as under {@code docker exec}, because its user waits for the
- * exit. Both cases produce a warning, unless the scenario defines the container's exits.
+ * exit. The first case produces a warning, unless the scenario defines the container's exits.
  *
  * <p>In a task of a Swarm service, even a utility counts as a server, as the manual promises. An
  * imported swarm runs its commands, so a guessed exit would show a restart loop that it does not
@@ -70,8 +70,12 @@ final class UnsupportedCommands {
       return Optional.of(Phrase.DEFAULT_COMMAND.with(spec.getImage()))
           .filter(text -> BASE_IMAGES.contains(ImageName.of(spec.getImage()).repository()));
     }
-    boolean unsupported = asServer.evaluate(Long.MAX_VALUE).map(Shell::unknown).orElse(true);
-    Phrase phrase = fail(container, behaviour) ? Phrase.COMMAND_FAILS : Phrase.COMMAND_AS_SERVER;
-    return unsupported ? Optional.of(phrase.with(String.join(" ", words))) : Optional.empty();
+    // A command that would exit quickly stops with its gap instead.
+    boolean unsupported =
+        !fail(container, behaviour)
+            && asServer.evaluate(Long.MAX_VALUE).map(Shell::unknown).orElse(true);
+    return unsupported
+        ? Optional.of(Phrase.COMMAND_AS_SERVER.with(String.join(" ", words)))
+        : Optional.empty();
   }
 }

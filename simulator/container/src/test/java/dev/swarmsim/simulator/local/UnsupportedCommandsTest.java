@@ -9,10 +9,10 @@ class UnsupportedCommandsTest {
   private final TestEngine engine = new TestEngine();
 
   @Test
-  void utilitiesFailImmediatelyWithAWarning() {
-    engine.reports("run --rm busybox uname", 127, "WARNING: swarmsim runs no images");
-    engine.reports("run --rm busybox sh -c 'df || true'", 127, "cannot simulate");
-    engine.reports("run --rm busybox ls -S", 125, "cannot simulate");
+  void utilityThatIsNotSimulatedStopsImmediately() {
+    engine.reports("run --rm busybox uname", 127, "may have the program uname");
+    engine.reports("run --rm busybox sh -c 'df || true'", 127, "may have the program df");
+    engine.reports("run --rm busybox ls -S", 125, "the option -S");
   }
 
   @Test

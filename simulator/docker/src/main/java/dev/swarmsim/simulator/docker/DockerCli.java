@@ -19,7 +19,9 @@ import dev.swarmsim.simulator.stack.ComposeException;
 import dev.swarmsim.simulator.stack.StackConverter;
 import dev.swarmsim.simulator.stack.UnsetVariable;
 import dev.swarmsim.simulator.time.VirtualClock;
+import dev.swarmsim.simulator.wording.Gap;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,7 +86,8 @@ public final class DockerCli {
   /** As {@link #run}, with a way to interrupt the command that keeps what it printed by then. */
   public Running start(List<String> args) {
     var line = Invocation.of(args);
-    var kept = new KeptOutput(line.stdin(), new StringBuilder(), new StringBuilder());
+    var kept =
+        new KeptOutput(line.stdin(), new StringBuilder(), new StringBuilder(), new ArrayList<>());
     return start(line.words(), line.variables(), files, kept, kept::result);
   }
 
@@ -121,8 +124,14 @@ public final class DockerCli {
   }
 
   /** The streams of a command whose result has its output. */
-  private record KeptOutput(Optional<String> input, StringBuilder out, StringBuilder err)
+  private record KeptOutput(
+      Optional<String> input, StringBuilder out, StringBuilder err, List<Gap> gaps)
       implements CommandStreams {
+    @Override
+    public void lacks(Gap gap) {
+      gaps.add(gap);
+    }
+
     @Override
     public void write(String text, boolean error) {
       (error ? err : out).append(text);
@@ -216,6 +225,13 @@ public final class DockerCli {
      */
     public boolean wasRejected() {
       return rejected;
+    }
+
+    /** Returns what a command without a shell has lacked. Internal: not a supported API. */
+    public Optional<Gap> gap() {
+      return context.streams() instanceof KeptOutput kept
+          ? kept.gaps().stream().findFirst()
+          : Optional.empty();
     }
 
     /** Interrupts the command like Ctrl-C. Changes that were already sent remain. */

@@ -127,11 +127,13 @@ public record ProjectLoader(
   }
 
   private static ComposeValue longForms(ComposeValue value, KeyPath path) throws ComposeException {
-    if (path.last().equals("extra_hosts") && value instanceof Sequence hosts && hosts.items().stream().anyMatch(host -> !ComposeValue.text(host).matches("[^=]+:.+"))) {
+    if (path.last().equals("extra_hosts")
+        && value instanceof Sequence hosts
+        && hosts.items().stream().anyMatch(host -> !ComposeValue.text(host).matches("[^=]+:.+"))) {
       throw new UnsupportedOperationException("an entry of extra_hosts that is not NAME:ADDRESS");
     }
     // These two have the forms of other keys.
- String key = path.last().replace("depends_on", "networks").replace("args", "labels");
+    String key = path.last().replace("depends_on", "networks").replace("args", "labels");
     boolean hasForms =
         (path.matches("*.*.*") && !key.matches("deploy")) || path.matches("services.*.build.*");
     ComposeValue form =

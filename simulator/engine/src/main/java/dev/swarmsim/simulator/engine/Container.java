@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Task;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Snapshot of a task container or a standalone container. Times are virtual nanoseconds.
@@ -274,6 +275,17 @@ public record Container(
         outOfMemory,
         own,
         restarts);
+  }
+
+  /** Returns the command and arguments of its spec. Internal: not a supported API. */
+  public List<String> givenCommand() {
+    var spec = task.getSpec().getContainer();
+    return Stream.concat(spec.getCommandList().stream(), spec.getArgsList().stream()).toList();
+  }
+
+  /** Returns the variables of its spec, as {@code NAME=VALUE}. Internal: not a supported API. */
+  public List<String> givenEnvironment() {
+    return task.getSpec().getContainer().getEnvList();
   }
 
   /** Returns the image as its spec names it. */

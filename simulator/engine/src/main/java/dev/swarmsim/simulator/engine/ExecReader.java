@@ -36,6 +36,11 @@ public interface ExecReader {
    */
   default void lacked(Gap gap) {}
 
+  /** Returns false if it discards the output, which saves events. Internal: not a supported API. */
+  default boolean wantsOutput() {
+    return !equals(DISCARD);
+  }
+
   /** Called when the process exits. */
   void ended(int exitCode);
 }

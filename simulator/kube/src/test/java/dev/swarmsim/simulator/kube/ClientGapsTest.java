@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
+import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +59,7 @@ class ClientGapsTest {
           kubectl create cronjob a --image a --schedule "@every 1h" | @every
           kubectl -n kube-system logs deploy/coredns              | creates coredns
           kubectl -n kube-system exec etcd-cp1 -- etcdctl watch a | etcdctl watch
-          kubectl run a -i --restart Never --image a -- chmod 1 a | cannot run
+          kubectl run a -i --restart Never --image a -- chmod 1 a | is not simulated
           docker start -ai a                                      | simulate -a
           docker swarm init                                       | a swarm on the nodes
           """)
@@ -113,7 +114,19 @@ class ClientGapsTest {
     stage.runFor(10 * Times.SECOND);
     var rejected = new AtomicBoolean();
     CompletableFuture<Result> result =
-        stage.commands().client(program).runJudging("cp1", line, _ -> {}, () -> rejected.set(true));
+        stage
+            .commands()
+            .client(program)
+            .runJudging(
+                "cp1",
+                line,
+                _ -> {},
+                new CommandClient.Findings() {
+                  @Override
+                  public void rejected() {
+                    rejected.set(true);
+                  }
+                });
 
     assertTrue(stage.await(result, Times.MINUTE));
     assertTrue(result.join().exitCode() != 0);

@@ -106,24 +106,25 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
    *     standard input
    */
   public Running start(String machine, List<String> args) {
-    return start(machine, args, () -> {});
+    return start(machine, args, Findings.NONE);
   }
 
   @Override
   public CompletableFuture<Result> runJudging(
-      String machine, String line, Consumer<Result> clients, Runnable rejected) {
-    return start(machine, DockerCommandLine.parse(line), rejected).result();
+      String machine, String line, Consumer<Result> clients, Findings findings) {
+    return start(machine, DockerCommandLine.parse(line), findings).result();
   }
 
-  private Running start(String machine, List<String> args, Runnable onRejected) {
+  private Running start(String machine, List<String> args, Findings findings) {
     try {
       return start(
           KubectlLine.parse(args),
           new UserConfig(controlPlanes.get(), machine, new TreeMap<>()),
           Optional.empty(),
-          onRejected);
+          findings);
     } catch (KubectlException rejected) {
-      onRejected.run();
+      findings.rejected();
+      rejected.gap().ifPresent(findings::lacked);
       return ended(rejected.exitCode(), rejected.alone());
     }
   }
@@ -143,7 +144,7 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
           line,
           new UserConfig(controlPlanes.get(), machine, configs),
           Optional.of(console),
-          () -> {});
+          Findings.NONE);
     } catch (KubectlException rejected) {
       rejected.gap().ifPresent(console::lacks);
       console.printError(MissingCommands.withAdvice(rejected));
@@ -152,7 +153,7 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
   }
 
   private Running start(
-      KubectlLine line, UserConfig config, Optional<CommandConsole> console, Runnable onRejected) {
+      KubectlLine line, UserConfig config, Optional<CommandConsole> console, Findings findings) {
     // These commands also work on a machine that has no context.
     boolean local = line.command().name().matches("config.*|version");
     Optional<ServerChoice> choice =
@@ -188,8 +189,9 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
     CompletableFuture<Result> result =
         run.start()
             .thenApply(end -> {
+              run.gap().ifPresent(findings::lacked);
               if (end.exitCode() != 0 && !run.connection().mayHaveHadEffect()) {
-                onRejected.run();
+                findings.rejected();
               }
               return end;
             });

@@ -29,6 +29,7 @@ final class KubectlRun {
   private final ApiConnection connection;
   private final UserConfig config;
   private final Optional<CommandConsole> console;
+  private Optional<Gap> lacking = Optional.empty();
   private final String defaultNamespace;
   private final List<CustomType> customTypes;
   private final StringBuilder stdout = new StringBuilder();
@@ -149,7 +150,13 @@ final class KubectlRun {
   }
 
   void lacks(Gap gap) {
+    lacking = lacking.or(() -> Optional.of(gap));
     console.ifPresent(own -> own.lacks(gap));
+  }
+
+  /** Returns the first thing that the command has needed, and that is not simulated. */
+  Optional<Gap> gap() {
+    return lacking;
   }
 
   /** Reports a selector that has matched nothing, if it looks for objects of the system. */

@@ -132,7 +132,7 @@ final class KubectlStreams {
         && run.entering(command).isEmpty()
         && InteractiveCommands.includes(command)) {
       throw KubectlException.lacking(
-          "swarmsim's built-in kubectl can type only into sh or bash in a container; run one"
+          "swarmsim's built-in kubectl can type only into sh or bash, at the end of a line; run one"
               + " command with `kubectl exec POD -- COMMAND`, or, if it has a shell, pipe the input"
               + " into `kubectl "
               + run.line().command().name()
@@ -315,7 +315,9 @@ final class KubectlStreams {
 
                     @Override
                     public void lacked(Gap gap) {
-                      run.printError("swarmsim: " + gap.sentence());
+                      if (run.gap().isEmpty()) {
+                        run.printError("swarmsim: " + gap.sentence());
+                      }
                       run.lacks(gap);
                     }
 

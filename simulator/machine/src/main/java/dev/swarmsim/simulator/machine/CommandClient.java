@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.machine;
 
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -33,14 +34,20 @@ public interface CommandClient {
     return run(machine, line);
   }
 
-  /**
-   * Like {@link #runWatching}. Internal: not a supported API.
-   *
-   * @param rejected called before the result if no request that has failed can have had an effect.
-   *     By default that is unknown
-   */
+  /** Receives what the result of a command does not tell. Internal: not a supported API. */
+  interface Findings {
+    Findings NONE = new Findings() {};
+
+    /** Called if no request that has failed can have had an effect. */
+    default void rejected() {}
+
+    /** Called if the command needs something that is not simulated. */
+    default void lacked(Gap gap) {}
+  }
+
+  /** Like {@link #runWatching}, with findings before the result. Internal: not a supported API. */
   default CompletableFuture<Result> runJudging(
-      String machine, String line, Consumer<Result> clients, Runnable rejected) {
+      String machine, String line, Consumer<Result> clients, Findings findings) {
     return runWatching(machine, line, clients);
   }
 

@@ -70,7 +70,10 @@ export class Terminal {
     // As when a real terminal closes. No later page could see these lines, or end them.
     addEventListener("pagehide", () => this.#running.forEach(({interrupt}) => interrupt?.()));
     this.#onOutput = onOutput;
-    this.#node.onchange = () => { this.#nodeChosen = true; };
+    this.#node.onchange = () => {
+      this.#nodeChosen = true;
+      void this.#fetchNames();
+    };
     element("interrupt").onclick = () => this.#interrupt();
     element("enlarge").onclick = () => this.#enlarge(element("enlarge").ariaPressed !== "true");
     if (stored("large terminal")) this.#enlarge(true);
@@ -269,7 +272,9 @@ export class Terminal {
     if (!ok) return;
     const names = JSON.parse(text);
     this.#entered.set(node, names.container);
-    if (node === this.#node.value) this.#line.know(names);
+    if (node !== this.#node.value) return;
+    this.#line.know(names);
+    element("docker-sign").textContent = names.container ? `${names.container} #` : "$";
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -73,5 +74,36 @@ class AssumedPassTest {
   void noNoteWithoutAnAssumptionOrAnExpectation() throws ScenarioException {
     assertEquals(List.of(), warnings("kubectl", "create job a --image app -- migrate", ""));
     assertEquals(List.of(), warnings("kubectl", "create job a --image busybox -- true", EXPECTS));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          swarm      | docker: run alpine cat /etc/os-release, refused: os-release        | UNDECIDED
+          swarm      | docker: run nginx ls /etc, lacks: shadow                           | UNDECIDED
+          swarm      | shell: docker run alpine uname, refused: uname                     | UNDECIDED
+          kubernetes | kubectl: top nodes, exit: 1                                        | UNDECIDED
+          swarm      | docker: run alpine cat /tmp/none, refused: No such file            | HELD
+          swarm      | shell: docker run alpine uname, exit: 125                          | HELD
+          """)
+  void errorThatComesFromAGapProvesNothing(
+      String orchestrator, String step, CheckResult.Outcome outcome) throws ScenarioException {
+    ScenarioSpec scenario =
+        Orchestrators.parser()
+            .read(
+                "gap",
+                "{scenario: 1, name: gap, cluster: {orchestrator: %s, managers: 1, workers: 0}, steps: [{at: 10s, %s}], ends: 90s}"
+                    .formatted(orchestrator, step));
+
+    List<CheckResult> checks = ScenarioRun.run(scenario, RunSettings.DEFAULT).checks();
+
+    assertEquals(
+        List.of(outcome),
+        checks.stream()
+            .filter(check -> check.name().startsWith("at 10s"))
+            .map(CheckResult::outcome)
+            .toList());
   }
 }

@@ -137,6 +137,31 @@ printf 'm1\\nm2\\n' | while read n; do docker node inspect $n -f '{{.Description
   }
 
   @Test
+  void restOfALineNeverRunsInAContainer() {
+    out("w1", "docker run -d --name box alpine sleep 99; alias d='sudo docker'");
+
+    assertRefused("end of a line", "w1", "docker exec -it box sh && touch after");
+    assertEquals("w1\n", out("w1", "hostname"));
+    assertEquals("/\n", out("w1", "d exec -it box sh # enter\npwd\nexit"));
+  }
+
+  @Test
+  void relativeMountBeginsInTheWorkingDirectory() {
+    assertEquals(
+        "in\n",
+        out("w1", "mkdir -p a/b; cd a; echo in > b/f; docker run -v ./b:/b alpine cat /b/f"));
+  }
+
+  @Test
+  void composeNotesADatabaseWithoutAPassword() {
+    TerminalLine line =
+        start("w1", "echo 'services: {db: {image: mysql}}' > compose.yml; docker compose up -d");
+
+    assertTrue(stage.await(line.result(), 600 * SECOND));
+    assertTrue(line.output().toString().contains("MYSQL_ROOT_PASSWORD"), line.output().toString());
+  }
+
+  @Test
   void lineForAContainerThatHasEndedDoesNotRunOnTheMachine() {
     out("w1", "docker run -d --name box alpine sleep 5; docker exec -it box sh");
     out("m1", "sleep 10");

@@ -2,12 +2,14 @@ package dev.swarmsim.simulator.cluster.steps;
 
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.ShellClient;
+import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.json.HumanDuration;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
+import dev.swarmsim.simulator.wording.Gap;
 import dev.swarmsim.simulator.wording.Phrase;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs a scenario's client commands and checks their output. */
 final class CommandSteps {
@@ -34,9 +37,15 @@ final class CommandSteps {
   private record Started(long atNanos, String node, String line) {}
 
   /** The clients, such as docker, that have ended in the line of a shell. */
-  private static final class Clients {
+  private static final class Clients implements CommandClient.Findings {
     private Optional<CommandClient.Result> last = Optional.empty();
     private int count;
+    private Optional<Gap> gap = Optional.empty();
+
+    @Override
+    public void lacked(Gap lacking) {
+      gap = Optional.of(lacking);
+    }
 
     void ended(CommandClient.Result result) {
       last = Optional.of(result);
@@ -79,7 +88,7 @@ final class CommandSteps {
     var clients = new Clients();
     var _ =
         client
-            .runWatching(node, line, clients::ended)
+            .runJudging(node, line, clients::ended, clients)
             .whenComplete((result, failure) -> {
               if (failure != null) {
                 infrastructure.fail(failure);
@@ -158,7 +167,9 @@ final class CommandSteps {
             .findFirst()
             .map(text -> "the output must not contain \"%s\": %s".formatted(text, brief(printed)));
     boolean excused = verdict.mayFail() && exit.isPresent() && !step.expectsExit();
-    Optional<String> inVain = whyLacksProvesNothing(step, node, result, clients);
+    Optional<String> inVain =
+        whyGapProvesNothing(step, clients)
+            .or(() -> whyLacksProvesNothing(step, node, result, clients));
     if (exit.isEmpty() && missing.isEmpty() && forbidden.isEmpty() && inVain.isPresent()) {
       verdict.inVain(inVain.get());
     } else if (!excused) {
@@ -170,6 +181,24 @@ final class CommandSteps {
       boolean lacksInVain = step.shows().isEmpty() && !step.lacks().isEmpty();
       verdict.excused(exit.orElseThrow(), missing.isPresent() || lacksInVain);
     }
+  }
+
+  /**
+   * An error or a short list that comes from a gap is not the real one, unless the step says so.
+   */
+  private static Optional<String> whyGapProvesNothing(Action.Command step, Clients clients) {
+    int exit = step.exit().orElse(0);
+    boolean meansTheGap =
+        exit == ShellLine.NOT_SIMULATED
+            || Stream.concat(step.refused().stream(), step.shows().stream())
+                .anyMatch(text -> text.matches("(?s).*(swarmsim|simulat|support).*"));
+    return clients
+        .gap
+        .filter(gap ->
+            !meansTheGap && (step.refused().isPresent() || exit != 0 || !step.lacks().isEmpty()))
+        .map(gap ->
+            "the real command may do otherwise, since this one needs what is not simulated: "
+                + gap.sentence());
   }
 
   private Optional<String> whyLacksProvesNothing(

@@ -14,6 +14,7 @@ import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.wording.Gap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
 /** Runs docker, kubectl or a tool of etcd as a program of the shell, and is its console. */
@@ -54,12 +56,35 @@ final class ClientProgram implements CommandConsole {
   private ClientProgram(ProgramCall call, TerminalMachine machine, List<String> arguments) {
     this.call = call;
     this.machine = machine;
-    this.arguments = arguments;
+    this.arguments =
+        call.name().equals(EngineClient.NAME) ? withAbsoluteMounts(arguments) : arguments;
   }
 
   static CompletableFuture<Integer> start(ProgramCall call) {
     return call.turn()
         .thenCompose(due -> DockerHosts.connect(call, (on, words) -> act(call, on, words)));
+  }
+
+  /** The docker command takes {@code ./PATH} from the home directory, and knows no other. */
+  private List<String> withAbsoluteMounts(List<String> words) {
+    String directory = call.files().resolve(".");
+    var changed = new ArrayList<>(words);
+    for (int i = 1; i < words.size() && !directory.equals(ShellLogins.HOME); i++) {
+      if ((words.get(i - 1) + " " + words.get(i))
+          .matches("(?s)(-v|--volume|--mount) .*|.* --(volume|mount)=.*")) {
+        changed.set(
+            i,
+            words
+                .get(i)
+                .replaceFirst(
+                    "(^|^--volume=|\\b(?:source|src)=)\\.(?=[/:,]|$)",
+                    "$1" + Matcher.quoteReplacement(directory)));
+      }
+    }
+    if (!changed.equals(words)) {
+      machine.line().usedShell();
+    }
+    return changed;
   }
 
   private static CompletableFuture<Integer> act(
@@ -78,12 +103,16 @@ final class ClientProgram implements CommandConsole {
       machine.line().usedShell();
     }
     String line = arguments.stream().map(DockerCommandLine::quote).collect(Collectors.joining(" "));
+    long beganNanos = machine.nowNanos();
     Consumer<CommandClient.Result> observers =
         machine.cluster().setup().events().commandBegan(call.name(), machine.name(), line);
     Consumer<CommandClient.Result> listener =
         machine.line().listener().commandBegan(machine.name(), call.name() + " " + line);
     return attempt(line, MAX_RETRIES)
         .thenCompose(result -> {
+          if (arguments.contains("compose") && arguments.contains("up")) {
+            RequiredVariables.notes(machine, beganNanos).forEach(machine.line()::remark);
+          }
           observers.accept(result);
           listener.accept(result);
           return end(result);
@@ -227,7 +256,7 @@ final class ClientProgram implements CommandConsole {
 
   @Override
   public boolean canEnter() {
-    return call.isInteractive() && !call.hasInput() && !call.isRedirected();
+    return call.endsTypedLine() && !call.hasInput() && !call.isRedirected();
   }
 
   @Override

@@ -139,6 +139,12 @@ public final class ClusterTerminal implements ShellClient {
   @Override
   public CompletableFuture<Result> runWatching(
       String machine, String text, Consumer<Result> clients) {
+    return runJudging(machine, text, clients, Findings.NONE);
+  }
+
+  @Override
+  public CompletableFuture<Result> runJudging(
+      String machine, String text, Consumer<Result> clients, Findings findings) {
     var listener =
         new TerminalLine.Listener() {
           @Override
@@ -146,7 +152,12 @@ public final class ClusterTerminal implements ShellClient {
             return clients;
           }
         };
-    return start(machine, text, listener).result();
+    TerminalLine line = start(machine, text, listener);
+    return line.result()
+        .thenApply(result -> {
+          line.gap().ifPresent(findings::lacked);
+          return result;
+        });
   }
 
   @Override

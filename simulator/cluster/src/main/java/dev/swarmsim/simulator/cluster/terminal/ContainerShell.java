@@ -154,10 +154,11 @@ record ContainerShell(TerminalMachine outer, Opened opened) implements ShellMach
 
   @Override
   public Optional<String> obstacle(List<String> words) {
-    boolean stands =
-        !opened.isAlive() || opened.entered().filter(EnteredContainer::isPaused).isPresent();
-    if (stands && !words.getFirst().equals("exit")) {
-      return Optional.of("the container " + opened.login().name() + " does not run; type exit");
+    boolean stands = opened.entered().filter(EnteredContainer::isPaused).isPresent();
+    if ((stands || !opened.isAlive()) && !words.getFirst().equals("exit")) {
+      return Optional.of(
+          "the container %s %s; type exit"
+              .formatted(opened.login().name(), opened.isAlive() ? "is paused" : "has ended"));
     }
     return Optional.of(
             "in the container of etcd, only etcdctl, etcdutl and variables are simulated")

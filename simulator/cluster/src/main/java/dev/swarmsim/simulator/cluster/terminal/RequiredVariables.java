@@ -45,21 +45,37 @@ final class RequiredVariables {
     if (next >= words.size()) {
       return Optional.empty();
     }
-    ImageName image = ImageName.of(words.get(next));
-    List<String> required =
-        CatalogEntry.requiredVariables(image, words.subList(next + 1, words.size()));
-    if (required.isEmpty() || entries.stream().anyMatch(entry -> sets(entry, required, call))) {
+    // An entry without a value takes that of the shell.
+    entries.replaceAll(entry ->
+        entry.contains("=") ? entry : entry + "=" + call.variables().getOrDefault(entry, ""));
+    return note(words.get(next), words.subList(next + 1, words.size()), entries);
+  }
+
+  /** Returns the notes for the containers that a machine has created since a time. */
+  static List<String> notes(TerminalMachine machine, long sinceNanos) {
+    return machine.cluster().containers(machine.name()).stream()
+        .flatMap(runtime -> runtime.all().stream())
+        .filter(container -> container.isOwn() && container.createdAtNanos() >= sinceNanos)
+        .flatMap(container ->
+            note(container.imageName(), container.givenCommand(), container.givenEnvironment())
+                .stream())
+        .toList();
+  }
+
+  /** An empty value counts as none. */
+  private static Optional<String> note(
+      String reference, List<String> command, List<String> entries) {
+    ImageName image = ImageName.of(reference);
+    List<String> required = CatalogEntry.requiredVariables(image, command);
+    if (required.isEmpty()
+        || entries.stream()
+            .anyMatch(entry ->
+                entry.indexOf('=') < entry.length() - 1
+                    && required.contains(entry.split("=", 2)[0]))) {
       return Optional.empty();
     }
     return Optional.of(
         "the real %s would exit if its data directory is empty, because %s is not set"
             .formatted(image.repository(), required.getFirst()));
-  }
-
-  /** An entry without a value takes that of the shell. An empty value counts as none. */
-  private static boolean sets(String entry, List<String> required, ProgramCall call) {
-    String[] sides = entry.split("=", 2);
-    String value = sides.length > 1 ? sides[1] : call.variables().getOrDefault(entry, "");
-    return required.contains(sides[0]) && !value.isEmpty();
   }
 }

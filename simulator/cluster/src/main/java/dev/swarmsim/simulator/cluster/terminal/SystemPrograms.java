@@ -29,6 +29,12 @@ final class SystemPrograms {
       ToolOptions.require(!call.arguments().isEmpty(), "a call without a command");
       return logIn(call, options.has("E"), options.has("i") || words.contains("-"));
     }
+    if (call.endsTypedLine()
+        && String.join(" ", words)
+            .matches("(?s)(docker|kubectl) (.* )?(exec|run) (.* )?-t?it?( .*)?")) {
+      // Only a command of the terminal's own shell can move that into a container.
+      return CompletableFuture.completedFuture(call.become(words));
+    }
     boolean assigns = DockerCommandLine.isAssignment(words.getFirst());
     Script command =
         Script.ofWords(assigns ? Stream.concat(Stream.of("env"), words.stream()).toList() : words);

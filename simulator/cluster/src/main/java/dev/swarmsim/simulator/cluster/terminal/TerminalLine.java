@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.container.shell.ShellMachine;
 import dev.swarmsim.simulator.container.utility.Utilities;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -93,6 +94,11 @@ public final class TerminalLine {
 
   public CompletableFuture<CommandClient.Result> result() {
     return result;
+  }
+
+  /** Returns the thing that is not simulated, and at which it has ended. */
+  Optional<Gap> gap() {
+    return shell.flatMap(ShellLine::gap);
   }
 
   /** Sets the id by which its client asks for it. */

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container.files;
 
+import dev.swarmsim.simulator.archive.FileTrees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,7 @@ public final class FileLayer implements FileStore {
 
   @Override
   public void apply(FileChange change) {
-    String path = UnixPaths.resolve("/", change.path());
-    boolean deletes = change.kind() == FileChange.Kind.DELETE;
-    if (deletes || !entries.containsKey(change.path())) {
-      times.put(UnixPaths.resolve(path, ".."), change.atNanos());
-    }
-    times.compute(path, (same, old) -> deletes ? null : change.atNanos());
+    int before = entries.size();
     switch (change.kind()) {
       case WRITE -> entries.put(change.path(), new StringBuilder(change.text()));
       case APPEND ->
@@ -35,6 +31,15 @@ public final class FileLayer implements FileStore {
               .append(change.text());
       case DELETE -> entries.remove(change.path());
     }
+    String path = UnixPaths.resolve("/", change.path());
+    changed(path, change.atNanos());
+    if (entries.size() != before) {
+      changed(FileTrees.parent(path), change.atNanos());
+    }
+  }
+
+  private void changed(String path, long timeNanos) {
+    times.compute(path, (same, old) -> has(path) ? timeNanos : null);
   }
 
   @Override

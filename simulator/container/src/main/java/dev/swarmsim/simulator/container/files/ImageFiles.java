@@ -68,11 +68,14 @@ public final class ImageFiles {
         repository, Resource.IMAGES.get(wellKnown ? "linux" : "any"));
   }
 
-  /** Returns these files, with no directory known completely. */
-  public ImageFiles inPart() {
+  /** Returns these directories without their files, and none of them known completely. */
+  public ImageFiles onlyDirectories() {
     return new ImageFiles(
         lines.stream()
-            .map(line -> line.startsWith("/tmp") ? line : line.replace(" =", " +"))
+            .map(line ->
+                line.startsWith("/tmp")
+                    ? line
+                    : line.replace(" =", " +").replaceAll("(?<= )[\\w.-]+( |$)", "").strip())
             .toList());
   }
 

@@ -306,7 +306,10 @@ final class Builtins {
     Optional<String> error =
         ConditionalExpression.error(words, shell.isBash())
             .filter(message -> shell.isTyped() || shell.assuming().isCertain());
-    if (error.isPresent()) {
+    if (shell.isDash() && words.size() == 3 && words.get(1).equals("==")) {
+      shell.printError("sh: 1: %s: %s: unexpected operator\n".formatted(name, words.getFirst()));
+      return shell.ended(Shell.USAGE_ERROR);
+    } else if (error.isPresent()) {
       shell.printError((shell.isBash() ? "bash: " + name : "sh") + ": " + error.get() + "\n");
       return shell.ended(Shell.USAGE_ERROR);
     }

@@ -163,7 +163,8 @@ final class CommandDispatch {
             .or(() -> Optional.ofNullable(shell.context().system().programs().get(name)));
     Builtins.Command builtin =
         Builtins.OF_THE_SHELL.getOrDefault(name, Builtins.PROGRAMS.get(name));
-    if (OF_GNU.contains(name) && shell.assuming().isMissing(path)) {
+    if ((OF_GNU.contains(name) && shell.assuming().isMissing(path))
+        || (name.equals("source") && shell.isDash())) {
       return notFound(path);
     } else if (name.equals("cat")
         && String.join("", rest).matches("-?")

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileStore;
 import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.files.UnixPaths;
+import dev.swarmsim.simulator.container.tool.ToolOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -401,6 +402,13 @@ public final class FileTree {
     } else if (kind == FileChange.Kind.APPEND && shell.isTyped() && isOnlyListed(path)) {
       throw unknown(path, "the content of the image's file " + resolve(path) + " is not simulated");
     }
+    if (shell.isTyped()
+        && !shell.context().identity().whoami().equals(Optional.of("root"))
+        && !UnixPaths.isIn(resolve(path), "/tmp")) {
+      shell.note(
+          "files have no owner here, so a real container may not allow this user to write "
+              + resolve(path));
+    }
     change(kind, resolve(path), text);
   }
 
@@ -429,6 +437,8 @@ public final class FileTree {
     String whole = resolve(path);
     List<String> entries = files.paths(whole);
     if (isOfImage(whole) || (entries.isEmpty() && lookUp(path) == Presence.UNKNOWN)) {
+      // A layer cannot record the removal of a file that it does not have.
+      ToolOptions.require(!shell.isBuild(), "removing a file of the base image");
       change(FileChange.Kind.DELETE, whole, "");
       removed.add(whole);
     }

@@ -20,6 +20,11 @@ final class Interpreter {
   private int pipes;
   private int nesting;
 
+  /**
+   * The number of running commands after which their line continues, or that are no simple ones.
+   */
+  private int unfinished;
+
   /** Whether the status is that of a tested command, which does not end a script (POSIX, set). */
   private boolean statusWasTested;
 
@@ -31,6 +36,11 @@ final class Interpreter {
 
   boolean writesToPipe() {
     return pipes > 0;
+  }
+
+  /** Returns whether nothing follows the running command in its line of text. */
+  boolean endsLine() {
+    return unfinished == 0;
   }
 
   ControlFlow run(Script script) {
@@ -55,10 +65,7 @@ final class Interpreter {
       return ControlFlow.SUSPENDED;
     }
     Supplier<ControlFlow> command =
-        () ->
-            step.negated()
-                ? shell.assuming().observed(() -> nested(step.command()))
-                : nested(step.command());
+        () -> step.negated() ? shell.assuming().observed(() -> nested(step)) : nested(step);
     statusWasTested = false;
     ControlFlow flow = exitsOnError() && isTested(script, index) ? tested(command) : command.get();
     return continuation.ifNext(flow, () -> checkStatus(script, index));
@@ -98,15 +105,18 @@ final class Interpreter {
             || (command instanceof ShellCommand.Group group && !group.subshell());
   }
 
-  private ControlFlow nested(ShellCommand command) {
+  private ControlFlow nested(Script.Step step) {
     if (nesting == MAX_NESTING) {
       return shell.reject(Phrase.SHELL_DEPTH.with());
     }
+    int continues = step.endsLine() && step.command() instanceof ShellCommand.Simple ? 0 : 1;
     nesting++;
+    unfinished += continues;
     return continuation.then(
-        run(command),
+        run(step.command()),
         flow -> {
           nesting--;
+          unfinished -= continues;
           return flow;
         });
   }

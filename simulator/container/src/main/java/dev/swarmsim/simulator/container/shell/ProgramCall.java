@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 /** One run of a {@link MachineProgram}: its arguments, streams, files and time. */
 public final class ProgramCall {
@@ -32,7 +33,7 @@ public final class ProgramCall {
   private final CompletableFuture<Integer> ended = new CompletableFuture<>();
   private Runnable interrupt = () -> {};
   private boolean hasPrinted;
-  private Optional<Launch> launch = Optional.empty();
+  private Optional<Supplier<ControlFlow>> launch = Optional.empty();
 
   /** The characters that it has written, less those that an earlier attempt has shown. */
   private long written;
@@ -84,7 +85,7 @@ public final class ProgramCall {
       failure = failure.getCause();
     }
     return switch (failure) {
-      case null -> launch.isPresent() ? launch.get().run(shell) : shell.ended(ended.join());
+      case null -> launch.isPresent() ? launch.get().get() : shell.ended(ended.join());
       case InputPendingException pending ->
           shell
               .stdin()
@@ -210,7 +211,13 @@ public final class ProgramCall {
 
   /** Lets the shell run other commands when the program has returned. They give the exit code. */
   public int then(Launch commands) {
-    launch = Optional.of(commands);
+    launch = Optional.of(() -> commands.run(shell));
+    return 0;
+  }
+
+  /** Like {@link #then}, for a command that runs in this very shell. */
+  public int become(List<String> command) {
+    launch = Optional.of(() -> shell.commands().run(command));
     return 0;
   }
 
@@ -369,9 +376,12 @@ public final class ProgramCall {
     return child;
   }
 
-  /** Returns whether it is typed in the terminal itself, and not part of another command. */
-  public boolean isInteractive() {
-    return shell.line().filter(ShellLine::isInteractive).isPresent();
+  /**
+   * Returns whether it is typed in the terminal itself, as the last command of its line. A real
+   * shell runs the rest of a line only after the user has left a container.
+   */
+  public boolean endsTypedLine() {
+    return shell.line().filter(ShellLine::isInteractive).isPresent() && shell.endsLine();
   }
 
   /**

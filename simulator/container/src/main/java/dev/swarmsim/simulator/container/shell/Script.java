@@ -19,8 +19,9 @@ public record Script(List<Step> steps) {
    * A command in a list.
    *
    * @param negated whether {@code !} precedes it
+   * @param endsLine whether no further command follows in its line of text
    */
-  record Step(Joint joint, boolean negated, ShellCommand command) {}
+  record Step(Joint joint, boolean negated, ShellCommand command, boolean endsLine) {}
 
   /** Creates a script of one command with literal arguments. */
   public static Script ofWords(List<String> words) {
@@ -29,6 +30,7 @@ public record Script(List<Step> steps) {
             new Step(
                 Joint.ALWAYS,
                 false,
-                new ShellCommand.Simple(List.of(), words.stream().map(Word::literal).toList()))));
+                new ShellCommand.Simple(List.of(), words.stream().map(Word::literal).toList()),
+                true)));
   }
 }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.container.tool.Toolset;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -88,7 +89,7 @@ final class ScriptFiles {
     return paths.filter(shell.tree()::isTaken).findFirst();
   }
 
-  /** Runs an executable file, if it is a shell script. In a container, it must say so. */
+  /** Runs an executable file, if it is a shell script. One that is not typed must say so. */
   ControlFlow execute(String path, List<String> arguments) {
     String first;
     try {
@@ -101,12 +102,19 @@ final class ScriptFiles {
     }
     List<String> parameters = Stream.concat(Stream.of(path), arguments.stream()).toList();
     Matcher shebang = SHEBANG.matcher(first);
-    if (shebang.matches()) {
+    if (shebang.matches()
+        && shebang.group(1).equals("bash")
+        && shell.assuming().isMissing("bash")) {
+      shell.printError("sh: " + path + ": not found\n");
+      return shell.ended(CommandDispatch.NOT_FOUND);
+    } else if (shebang.matches()) {
       return script(shebang.group(1), parameters, Stream.ofNullable(shebang.group(2)).toList());
     }
-    return first.startsWith("#!") || !shell.isOnMachine()
+    return first.startsWith("#!")
+            || !shell.isTyped()
+            || !FileContent.isText(shell.tree().read(path))
         ? shell.commands().lacks(path + " is no shell script, so it is not simulated")
-        : script("bash", parameters, List.of());
+        : script(shell.name(), parameters, List.of());
   }
 
   private ControlFlow script(String name, List<String> parameters, List<String> options) {

@@ -145,6 +145,13 @@ public final class Shell {
     return isOnMachine() || scope.has(ShellScope.Option.BASH);
   }
 
+  /**
+   * Returns whether it is the {@code sh} of Debian and Ubuntu, which lacks the extensions of ash.
+   */
+  boolean isDash() {
+    return toolset() == Toolset.GNU && !isBash();
+  }
+
   /** An assumed program may have installed GNU's utilities. */
   Toolset toolset() {
     Toolset toolset = context.system().toolset();
@@ -162,6 +169,10 @@ public final class Shell {
 
   WorkLimit work() {
     return work;
+  }
+
+  boolean endsLine() {
+    return interpreter.endsLine();
   }
 
   boolean writesToPipe() {

@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.bounded.GoRegexp;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.container.tool.NetworkTool;
+import dev.swarmsim.simulator.wording.Gap;
 import dev.swarmsim.simulator.wording.Phrase;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -70,6 +71,7 @@ public final class ShellLine {
   /** The exit status of a line that has ended at something that is not simulated. */
   private OptionalInt refused = OptionalInt.empty();
 
+  private Optional<Gap> gap = Optional.empty();
   private final long beganNanos;
   private int commands;
   private int programs;
@@ -150,6 +152,11 @@ public final class ShellLine {
   /** Returns the exit status. It fails only on a bug. */
   public CompletableFuture<Integer> status() {
     return status;
+  }
+
+  /** Returns the thing that is not simulated, and at which the line has ended. */
+  public Optional<Gap> gap() {
+    return gap;
   }
 
   /** Returns the machine on which the next command runs. */
@@ -297,6 +304,7 @@ public final class ShellLine {
     if (root().refused.isEmpty()) {
       note(why);
       root().refused = OptionalInt.of(exitStatus);
+      root().gap = Optional.of(new Gap(why));
     }
     return ControlFlow.UNKNOWN;
   }

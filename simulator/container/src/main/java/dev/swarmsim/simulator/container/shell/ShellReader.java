@@ -12,6 +12,7 @@ public final class ShellReader {
   private static final Pattern REDIRECTION = Pattern.compile("(&|\\d*)(>>|>|<)[ \\t]*(&[12])?");
   private static final Pattern ASSIGNED = Pattern.compile("([A-Za-z_]\\w*)=");
   private static final Pattern BETWEEN = Pattern.compile("(#[^\n]*|[ \t\r\n]|\\\\\n|;(?!;))*+");
+  private static final Pattern LINE_END = Pattern.compile(";?[ \\t]*+([#\n]|\\z)");
   private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*");
   private static final Pattern KEYWORD =
       Pattern.compile("(while|until|for|if|then|elif|else|fi|do|done|in|[{}!])(?=[\\s;)]|$)");
@@ -67,8 +68,9 @@ public final class ShellReader {
       }
       boolean negated = accept("!");
       in.skipBlanks();
-      steps.add(new Script.Step(joint, negated, in.nested(this::pipeline)));
+      ShellCommand command = in.nested(this::pipeline);
       in.skipBlanks();
+      steps.add(new Script.Step(joint, negated, command, in.here(LINE_END).lookingAt()));
       if (in.accept("&&")) {
         joint = Script.Joint.IF_TRUE;
       } else if (in.accept("||")) {
@@ -76,7 +78,7 @@ public final class ShellReader {
       } else if (joint == Script.Joint.ALWAYS && in.accept("&")) {
         steps.add(
             new Script.Step(
-                joint, false, new ShellCommand.Background(steps.removeLast().command())));
+                joint, false, new ShellCommand.Background(steps.removeLast().command()), false));
       } else {
         joint = Script.Joint.ALWAYS;
         boolean ended = in.atEnd() || ";\n)#".indexOf(in.next()) >= 0;

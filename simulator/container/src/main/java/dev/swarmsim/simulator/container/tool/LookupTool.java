@@ -42,7 +42,7 @@ record LookupTool(String host, boolean hostsFile, Function<List<String>, ToolSte
   }
 
   static LookupTool dig(List<String> arguments, Supplier<String> nameServer) {
-    ToolOptions.require(arguments.contains("+short"), "+short");
+    ToolOptions.require(arguments.contains("+short"), "a call without +short");
     String name = queriedName(arguments, "+short", "A", "@" + nameServer.get());
     return new LookupTool(name, false, found -> ToolStep.exit(0, lines("%s\n", found, name), ""));
   }

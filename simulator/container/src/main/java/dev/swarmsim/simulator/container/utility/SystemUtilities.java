@@ -110,7 +110,7 @@ final class SystemUtilities {
     Optional<List<String>> own =
         call.isOnMachine()
             ? Optional.of(List.of(addressesOf(call, call.context().host()).getFirst() + "/24"))
-            : call.context().system().addresses();
+            : call.context().system().addresses().or(() -> addressOfPod(call));
     ToolOptions.require(own.isPresent(), "the network of this container");
     ChargedText text = call.newText();
     for (int i = 0; i <= own.orElseThrow().size(); i++) {
@@ -128,6 +128,13 @@ final class SystemUtilities {
       call.note("ip shows only IPv4, and no bridge, tunnel or gateway interface");
     }
     return Printing.print(call, text.toString());
+  }
+
+  /** A pod has the network of its sandbox, from the range of its node. */
+  private static Optional<List<String>> addressOfPod(ProgramCall call) {
+    return hostsEntries(call, call.context().host())
+        .findFirst()
+        .map(entry -> List.of(entry.getFirst() + "/24"));
   }
 
   private static String describe(int index, String name, String address) {

@@ -112,12 +112,13 @@ final class TextFilters {
     ToolOptions options = call.options("d,delimiter= f,fields= c,characters= s");
     if (!options.has("f") && !options.has("c")) {
       String needed = "a list of bytes, characters, or fields";
- return call.isGnu() ? call.misused("you must specify " + needed) : call.fail("expected " + needed);
+      return call.isGnu()
+          ? call.misused("you must specify " + needed)
+          : call.fail("expected " + needed);
     }
     String delimiter = options.text("d").orElse("\t");
     ToolOptions.require(delimiter.length() == 1, "the delimiter " + delimiter);
-    ToolOptions.require(
-        options.all("f").size() + options.all("c").size() == 1, "a second list");
+    ToolOptions.require(options.all("f").size() + options.all("c").size() == 1, "a second list");
     ToolOptions.require(
         options.has("f") || !(options.has("d") || options.has("s")), "-c with -d or -s");
     String list = options.text("f").or(() -> options.text("c")).orElseThrow();

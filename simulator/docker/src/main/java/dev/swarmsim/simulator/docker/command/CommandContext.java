@@ -85,7 +85,7 @@ public final class CommandContext {
     if (streams.readsTerminal() && InteractiveCommands.includes(command)) {
       throw DockerException.lacking(
           1,
-          "swarmsim: the terminal can type only into a shell, and only outside of a pipe or script;"
+          "swarmsim: the terminal can type only into a shell, and only at the end of a line;"
               + " give it a command, as in: sh -c 'ls /'");
     }
   }

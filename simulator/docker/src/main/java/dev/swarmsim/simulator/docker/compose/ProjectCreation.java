@@ -86,9 +86,11 @@ record ProjectCreation(ProjectContext project) {
       var create = project.command(resource.kind() + " create", resource.flags(), rest);
       String subject = DisplayText.title(resource.kind()) + " " + name;
       return project.step(subject, "Creating", "Created", () -> create.run(silent()));
-    } else if (!resource.external() && !hash.equals(found.get().get(Project.LABEL + "config-hash"))) {
+    } else if (!resource.external()
+        && !hash.equals(found.get().get(Project.LABEL + "config-hash"))) {
       throw ProjectContext.notSimulated(
-          "Compose with the existing %s %s, which has other settings or was created by hand".formatted(resource.kind(), name));
+          "Compose with the existing %s %s, which has other settings or was created by hand"
+              .formatted(resource.kind(), name));
     }
     return Futures.done();
   }

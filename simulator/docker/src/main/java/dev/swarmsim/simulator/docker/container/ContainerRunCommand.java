@@ -11,9 +11,11 @@ import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.Typing;
 import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
+import dev.swarmsim.simulator.text.json.JsonView;
 import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,7 +61,7 @@ final class ContainerRunCommand extends Subcommand {
   private static CompletableFuture<Void> entered(
       CommandContext context, String id, List<String> given) {
     Container created = context.engine().lifecycle().find(id);
-    List<String> command = given.isEmpty() ? List.of(created.command().split(" ", -1)) : given;
+    List<String> command = given.isEmpty() ? commandOf(context, id) : given;
     if (!InteractiveCommands.isShell(command)) {
       return context
           .engine()
@@ -82,6 +84,12 @@ final class ContainerRunCommand extends Subcommand {
     return start(context, id).thenRun(() -> context.streams().enter(login));
   }
 
+  private static List<String> commandOf(CommandContext context, String id) {
+    JsonView inspected = JsonView.of(context.daemon().containers().inspect(id));
+    return Stream.concat(Stream.of(inspected.text("Path")), inspected.texts("Args").stream())
+        .toList();
+  }
+
   /** Docker prints the id of a container that cannot be started, too. */
   private static CompletableFuture<Void> started(CommandContext context, String id) {
     context.print(id);
@@ -99,6 +107,11 @@ final class ContainerRunCommand extends Subcommand {
 
   /** Passes on only a gap. The output comes from the log, and the exit code from the Engine. */
   private record GapReader(CommandContext context) implements ExecReader {
+    @Override
+    public boolean wantsOutput() {
+      return false;
+    }
+
     @Override
     public void printed(String text, boolean error) {}
 
@@ -128,10 +141,7 @@ final class ContainerRunCommand extends Subcommand {
                 context.engine().lifecycle().end(id, EngineContainers.Until.REMOVED),
                 (code, gone) -> code)
             : end;
-    // A reader costs events, and only a shell can use a gap.
-    ExecReader reader =
-        context.streams().forwardsCtrlC() ? new GapReader(context) : ExecReader.DISCARD;
-    Typing typing = context.engine().lifecycle().attach(id, reader);
+    Typing typing = context.engine().lifecycle().attach(id, new GapReader(context));
     if (reads) {
       typing.type(context.stdin().orElse(""));
       typing.end();

@@ -286,7 +286,7 @@ final class KubeletStreams {
               .standalone()
               .of(containerId)
               .flatMap(one -> one.lifecycle().assumption())
-              .ifPresent(needed -> lacked(new Gap("swarmsim cannot run " + needed)));
+              .ifPresent(needed -> lacked(new Gap(needed + " is not simulated")));
         }
         ended(0);
       }

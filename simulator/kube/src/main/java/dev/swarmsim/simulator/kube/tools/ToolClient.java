@@ -51,23 +51,23 @@ public record ToolClient(String name, KubeSoftware cluster)
 
   @Override
   public CompletableFuture<Result> runJudging(
-      String machine, String line, Consumer<Result> clients, Runnable rejected) {
-    return start(machine, line, ToolSite.STEP, List.of(), rejected).result();
+      String machine, String line, Consumer<Result> clients, Findings findings) {
+    return start(machine, line, ToolSite.ofStep(findings::lacked), List.of(), findings).result();
   }
 
   @Override
   public Running start(String machine, String text) {
-    return start(machine, text, ToolSite.STEP, List.of(), () -> {});
+    return start(machine, text, ToolSite.ofStep(Findings.NONE::lacked), List.of(), Findings.NONE);
   }
 
   private Running start(
-      String machine, String text, ToolSite site, List<String> notes, Runnable onRejected) {
+      String machine, String text, ToolSite site, List<String> notes, Findings findings) {
     ToolLine line;
     try {
       line = ToolLine.parse(name, text);
     } catch (ToolException rejected) {
       if (rejected.exitCode() == 0) {
-        return start(machine, "--help", site, List.of(rejected.getMessage()), onRejected);
+        return start(machine, "--help", site, List.of(rejected.getMessage()), findings);
       }
       rejected.gap().ifPresent(site.gaps());
       return failed(
@@ -83,7 +83,7 @@ public record ToolClient(String name, KubeSoftware cluster)
     var _ =
         ToolRun.done()
             .thenCompose(none -> line.command().action().apply(run))
-            .whenComplete((value, failure) -> end(run, failure, onRejected));
+            .whenComplete((value, failure) -> end(run, failure, findings));
     return new Running(run.result(), () -> run.end(INTERRUPTED, ""));
   }
 
@@ -101,7 +101,7 @@ public record ToolClient(String name, KubeSoftware cluster)
       String machine, List<String> arguments, Map<String, String> variables, ToolSite site) {
     String text = arguments.stream().map(DockerCommandLine::quote).collect(Collectors.joining(" "));
     if (validate(name, text).isPresent()) {
-      return start(machine, text, site, List.of(), () -> {});
+      return start(machine, text, site, List.of(), Findings.NONE);
     }
     ToolLine line = ToolLine.parse(name, text);
     String prefix = name.matches("etcd|etcdctl") ? name.toUpperCase(Locale.ROOT) + "_" : "=";
@@ -127,7 +127,7 @@ public record ToolClient(String name, KubeSoftware cluster)
     site.console()
         .filter(any -> !cluster.hasStaticPods())
         .ifPresent(console -> reserve(line, console));
-    return start(machine, text, site, notes, () -> {});
+    return start(machine, text, site, notes, Findings.NONE);
   }
 
   /** Makes the shell refuse the paths that are only names. */
@@ -185,14 +185,14 @@ public record ToolClient(String name, KubeSoftware cluster)
     return messages.map(message -> note + "Error: " + message + "\n").toList();
   }
 
-  private void end(ToolRun run, Throwable failure, Runnable onRejected) {
+  private void end(ToolRun run, Throwable failure, Findings findings) {
     switch (ToolException.cause(failure)) {
       case null -> run.end(0, "");
       case ToolException error -> {
         error.gap().ifPresent(run.site().gaps());
         // kubeadm makes several changes, of which only the last is rejected.
         if (error.isRejection() && name.equals("etcdctl")) {
-          onRejected.run();
+          findings.rejected();
         }
         run.end(
             error.exitCode(), error.getMessage().isEmpty() ? "" : prefix() + error.getMessage());

@@ -20,8 +20,9 @@ record ToolSite(
     Optional<CommandConsole> console,
     boolean isTyped,
     Consumer<Gap> gaps) {
-  static final ToolSite STEP =
-      new ToolSite(path -> UnixPaths.resolve("/root", path), Optional.empty(), false, gap -> {});
+  static ToolSite ofStep(Consumer<Gap> gaps) {
+    return new ToolSite(path -> UnixPaths.resolve("/root", path), Optional.empty(), false, gaps);
+  }
 
   static ToolSite of(CommandConsole console) {
     return new ToolSite(console::resolve, Optional.of(console), true, console::lacks);
