@@ -34,9 +34,6 @@ public final class NodeExecs implements EngineExecs {
   /** Exit code of a command that cannot be started. */
   private static final int CANNOT_START = 126;
 
-  /** Exit code of a program that is not simulated, as in a script. */
-  private static final int NOT_SIMULATED = 127;
-
   private final EngineHost host;
   private final ContainerEventPublisher events;
   private final OperationQueue operations;
@@ -193,14 +190,17 @@ public final class NodeExecs implements EngineExecs {
           entry.plan,
           entry.options.directory());
       String program = entry.plan.command().getFirst();
-      if (!Utilities.isProgram(program) && !files.hasScript(program, entry.options.directory())) {
+      boolean lacksBash =
+          program.endsWith("bash") && !container.lifecycle().mayHaveProgram(program);
+      if ((lacksBash || !Utilities.isProgram(program))
+          && !files.hasScript(program, entry.options.directory())) {
         if (!container.lifecycle().mayHaveProgram(program)) {
           throw ExecChecks.notFound(program);
         }
         reader.lacked(
             new Gap("the image may have the program " + program + ", but it is not simulated"));
-        ended(entry, NOT_SIMULATED);
-        reader.ended(NOT_SIMULATED);
+        ended(entry, CANNOT_START);
+        reader.ended(CANNOT_START);
         return;
       }
     } catch (EngineException error) {

@@ -41,9 +41,11 @@ class ExecTest {
     assertEquals(3, code("web sh -c 'exit 3'"));
     assertEquals(127, code("web sh -c 'nosuch --flag'"));
     assertEquals(126, code("web nosuch"));
+    engine.reports("exec web nosuch", 126, "the image may have the program nosuch");
+    engine.docker("run -d --name box alpine sleep 9");
     assertTrue(
         engine
-            .type("exec web nosuch")
+            .type("exec box nosuch")
             .stdout()
             .contains("exec: \"nosuch\": executable file not found in $PATH"));
   }

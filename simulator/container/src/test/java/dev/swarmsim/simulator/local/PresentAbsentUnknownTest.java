@@ -55,8 +55,8 @@ class PresentAbsentUnknownTest {
               nginx    # ls /usr/bin | wc -l                    # 125 # /usr/bin has files
               nginx    # echo /usr/lib/*                        # 125 # /usr/lib has files
               nginx    # cp -r /etc/nginx /tmp                  # 125 # /etc/nginx has content of the image
-              -v v:/usr/share/nginx/html nginx # cat /usr/share/nginx/html/index.html # 125 # may have /usr/share/nginx/html/index.html
-          -v v:/var/lib/mysql mysql # cat /var/lib/mysql/ibdata1 # 125 # may have /var/lib/mysql/ibdata1
+              -v data:/usr/share/nginx/html nginx # cat /usr/share/nginx/html/index.html # 125 # may have /usr/share/nginx/html/index.html
+          -v data:/var/lib/mysql mysql # cat /var/lib/mysql/ibdata1 # 125 # may have /var/lib/mysql/ibdata1
           nginx    # nginx -t                               # 127 # the program nginx
               alpine   # cat /proc/1/status                     # 125 # may have /proc/1/status
               alpine   # ls -S                                  # 125 # the option -S

@@ -84,7 +84,7 @@ class AssumedPassTest {
           swarm      | docker: run alpine cat /etc/os-release, refused: os-release        | UNDECIDED
           swarm      | docker: run nginx ls /etc, lacks: shadow                           | UNDECIDED
           swarm      | shell: docker run alpine uname, refused: uname                     | UNDECIDED
-          kubernetes | kubectl: top nodes, exit: 1                                        | UNDECIDED
+          kubernetes | kubectl: apply -f https://example.com/a.yaml, exit: 1                                        | UNDECIDED
           swarm      | docker: run alpine cat /tmp/none, refused: No such file            | HELD
           swarm      | shell: docker run alpine uname, exit: 125                          | HELD
           """)

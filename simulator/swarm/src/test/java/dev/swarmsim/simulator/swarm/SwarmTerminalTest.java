@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.ClusterTerminal;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
@@ -14,58 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shell on the machines of a swarm. */
-class SwarmTerminalTest {
-  private static final long SEED = Long.getLong("swarmsim.seed", 42);
-  private static final long SECOND = 1_000_000_000L;
-  private static final String WEB =
-      "docker service create -q --name web --replicas 3 -p 8080:80 nginx > /dev/null";
-
-  @TempDir Path directory;
-  private SimStage stage;
-
-  @BeforeEach
-  void formSwarm() throws IOException, ScenarioException {
-    Files.writeString(directory.resolve("beside.txt"), "beside\n");
-    Path file =
-        Files.writeString(
-            directory.resolve("s.yaml"),
-            "{scenario: 1, name: s, seed: %d, cluster: {managers: 3, workers: 2}, files: {a.txt: inline}}"
-                .formatted(SEED));
-    stage = SwarmRun.open(SwarmRun.PARSER.read(file), RunSettings.DEFAULT);
-  }
-
-  private TerminalLine start(String node, String text) {
-    return stage.commands().type(node, text, TerminalLine.Listener.NONE);
-  }
-
-  private Result run(String node, String text) {
-    CompletableFuture<Result> result = start(node, text).result();
-    assertTrue(stage.await(result, 600 * SECOND), text);
-    return result.join();
-  }
-
-  /** Runs a text in which every command must succeed, and returns its output. */
-  private String out(String node, String text) {
-    Result result = run(node, "set -e\n" + text);
-    assertEquals(0, result.exitCode(), result.output());
-    return result.stdout();
-  }
-
-  private void assertRefused(String expected, String node, String text) {
-    Result result = run(node, text + " || echo continued");
-    assertEquals(125, result.exitCode(), result.output());
-    assertTrue(result.stderr().contains(expected), result.stderr());
-  }
-
+class SwarmTerminalTest extends SwarmTerminalFixture {
   @Test
   void dockerGetsWordsInputFilesAndVariablesFromTheShell() {
     String script =
@@ -106,109 +60,6 @@ printf 'm1\\nm2\\n' | while read n; do docker node inspect $n -f '{{.Description
       assertTrue(
           result.exitCode() == 125 && result.stderr().contains("the terminal"), result.output());
     }
-  }
-
-  @Test
-  void execMovesTheTerminalIntoAContainerUntilExit() {
-    out("w1", "docker run -d --name web -h inside -e COLOUR=blue -p 8080:80 nginx");
-
-    out("w1", "docker exec -it -w /usr/share/nginx web bash");
-    out("w1", "cd html; echo $COLOUR {a,b} > index.html");
-    assertEquals("inside\nblue a b\n", out("w1", "hostname; curl -s localhost"));
-    assertEquals(127, run("w1", "docker ps").exitCode());
-    assertEquals(3, run("w1", "exit 3").exitCode());
-
-    assertEquals("w1\nblue a b\n", out("w1", "hostname; curl -s localhost:8080"));
-  }
-
-  @Test
-  void pastedBlockEntersAndLeavesANewContainer() {
-    String script =
-        """
-        docker run -it --name box alpine
-        touch /made
-        ps | awk '$1 == 1 {print $4}'
-        exit
-        docker diff box
-        docker ps -a --format '{{.State}}'
-        """;
-
-    assertEquals("/bin/sh\nA /made\nexited\n", out("w1", script));
-  }
-
-  @Test
-  void restOfALineNeverRunsInAContainer() {
-    out("w1", "docker run -d --name box alpine sleep 99; alias d='sudo docker'");
-
-    assertRefused("end of a line", "w1", "docker exec -it box sh && touch after");
-    assertEquals("w1\n", out("w1", "hostname"));
-    assertEquals("/\n", out("w1", "d exec -it box sh # enter\npwd\nexit"));
-  }
-
-  @Test
-  void relativeMountBeginsInTheWorkingDirectory() {
-    assertEquals(
-        "in\n",
-        out("w1", "mkdir -p a/b; cd a; echo in > b/f; docker run -v ./b:/b alpine cat /b/f"));
-  }
-
-  @Test
-  void composeNotesADatabaseWithoutAPassword() {
-    TerminalLine line =
-        start("w1", "echo 'services: {db: {image: mysql}}' > compose.yml; docker compose up -d");
-
-    assertTrue(stage.await(line.result(), 600 * SECOND));
-    assertTrue(line.output().toString().contains("MYSQL_ROOT_PASSWORD"), line.output().toString());
-  }
-
-  @Test
-  void lineForAContainerThatHasEndedDoesNotRunOnTheMachine() {
-    out("w1", "docker run -d --name box alpine sleep 5; docker exec -it box sh");
-    out("m1", "sleep 10");
-
-    assertEquals(1, run("w1", "touch here").exitCode());
-    assertEquals("w1\na.txt\n", out("w1", "hostname; ls"));
-  }
-
-  @Test
-  void shellThatTheImageLacksIsNotEntered() {
-    out("w1", "docker run -d --name box alpine sleep 99");
-
-    assertEquals(126, run("w1", "docker exec -it box bash").exitCode());
-    assertEquals("w1\n", out("w1", "hostname"));
-  }
-
-  @Test
-  void socketsAreThoseOfTheRunningDaemon() {
-    out("m1", WEB + "; ssh w1 docker run -d -p 81:80 nginx");
-    String ports = "ss -Htln | awk '{print $4}' | xargs";
-
-    assertEquals("*:2377 *:7946 *:8080\n", out("m1", ports));
-    assertEquals("0.0.0.0:81 *:7946 *:8080\n", out("w1", ports));
-    assertEquals("\n", out("m2", "systemctl stop docker; " + ports));
-  }
-
-  @Test
-  void filesKeepTheirTimesThroughAMoveAndAnArchive() {
-    out(
-        "m1",
-        "mkdir d e; touch d/z; sleep 120; touch d/a; sleep 120; mv d/z d/old; tar -cf t.tar d; tar"
-            + " -xf t.tar -C e");
-
-    assertEquals("a\nold\n", out("m1", "ls -t e/d"));
-    assertEquals(
-        out("m1", "ls -l d/a | awk '{print $8}'"),
-        out("m1", "tar -tvf t.tar | awk '/d.a$/ {print $5}'"));
-  }
-
-  @Test
-  void directoryOfDockerNamesTheContainers() {
-    String id = out("w1", "docker run -d nginx");
-
-    assertTrue(
-        out("w1", "ls /var/lib/docker").matches("(?s).*containers\nimage\n.*swarm\n.*volumes\n"));
-    assertEquals(id, out("w1", "ls /var/lib/docker/containers"));
-    assertRefused("not simulated", "w1", "cat /var/lib/docker/containers/*/config.v2.json");
   }
 
   @Test

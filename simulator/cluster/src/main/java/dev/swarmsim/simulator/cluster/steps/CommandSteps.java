@@ -25,6 +25,9 @@ final class CommandSteps {
   /** A command is logged again above its output after this long, or after another command. */
   private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** The exit code with which the terminal ends at a program that is not simulated. */
+  private static final int NOT_FOUND = 127;
+
   private final StepContext context;
   private final Infrastructure infrastructure;
 
@@ -188,17 +191,21 @@ final class CommandSteps {
    */
   private static Optional<String> whyGapProvesNothing(Action.Command step, Clients clients) {
     int exit = step.exit().orElse(0);
-    boolean meansTheGap =
-        exit == ShellLine.NOT_SIMULATED
-            || Stream.concat(step.refused().stream(), step.shows().stream())
-                .anyMatch(text -> text.matches("(?s).*(swarmsim|simulat|support).*"));
-    return clients
-        .gap
-        .filter(gap ->
-            !meansTheGap && (step.refused().isPresent() || exit != 0 || !step.lacks().isEmpty()))
-        .map(gap ->
+    if (clients.gap.isEmpty()
+        || (step.refused().isEmpty() && exit == 0 && step.lacks().isEmpty())) {
+      return Optional.empty();
+    }
+    String sentence = clients.gap.get().sentence();
+    // A single word may be only the name of the file or program.
+    boolean quotesIt =
+        Stream.concat(step.refused().stream(), step.shows().stream())
+            .anyMatch(
+                text -> text.strip().indexOf(' ') > 0 && contains("swarmsim: " + sentence, text));
+    return quotesIt || exit == ShellLine.NOT_SIMULATED || (step.isShell() && exit == NOT_FOUND)
+        ? Optional.empty()
+        : Optional.of(
             "the real command may do otherwise, since this one needs what is not simulated: "
-                + gap.sentence());
+                + sentence);
   }
 
   private Optional<String> whyLacksProvesNothing(

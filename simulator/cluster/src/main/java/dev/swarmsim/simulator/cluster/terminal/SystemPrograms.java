@@ -98,12 +98,12 @@ final class SystemPrograms {
         .ifPresent(runtime -> ports.addAll(runtime.proxyPorts()));
     ports.sort(Comparator.comparingInt(ListeningPort::number));
     // Unless only TCP is asked for, a first column has the protocol.
-    String row =
-        (options.has("t") && !options.has("u") ? "%.0s" : "%-6s") + "%-6s %-6s %-6s %21s %17s %s";
+    boolean named = !options.has("t") || options.has("u");
+    String row = "%s%-6s %-6s %-6s %21s %17s %s";
     if (!options.has("H")) {
       call.print(
           row.formatted(
-                  "Netid",
+                  named ? "Netid " : "",
                   "State",
                   "Recv-Q",
                   "Send-Q",
@@ -118,7 +118,13 @@ final class SystemPrograms {
       String peer = port.address().equals("*") ? "*:*" : "0.0.0.0:*";
       call.print(
           row.formatted(
-                      "tcp", "LISTEN", 0, 4096, port.address() + ":" + port.number(), peer, process)
+                      named ? "tcp   " : "",
+                      "LISTEN",
+                      0,
+                      4096,
+                      port.address() + ":" + port.number(),
+                      peer,
+                      process)
                   .stripTrailing()
               + "\n");
     }

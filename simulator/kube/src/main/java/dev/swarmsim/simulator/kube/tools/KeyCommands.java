@@ -31,7 +31,7 @@ final class KeyCommands {
     long limit = ToolLine.wholeNumber("limit", line.text("limit", "0"));
     if (!line.isOn("keys-only")) {
       throw ToolException.lacking(
-          "swarmsim  does not store values as Kubernetes encodes them; add --keys-only");
+          "swarmsim does not store values as Kubernetes encodes them; add --keys-only");
     }
     return EtcdConnection.of(run)
         .read()

@@ -45,7 +45,7 @@ final class KubeadmManifests {
     KubeNode node = run.node();
     if (!node.isStaticPod(program.command()) || node.isReplaced()) {
       throw ToolException.lacking(
-          "swarmsim  simulates this phase only on a control plane with static pods that has"
+          "swarmsim simulates this phase only on a control plane with static pods that has"
               + " joined");
     }
     KubeadmFiles files = node.kubeadm().orElseThrow().files();

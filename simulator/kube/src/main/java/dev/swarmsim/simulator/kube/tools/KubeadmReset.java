@@ -26,7 +26,7 @@ final class KubeadmReset {
     String skipped = run.line().text("skip-phases", "");
     if (!skipped.isEmpty() && !Stream.of(skipped.split(",", -1)).allMatch(REMOVAL::equals)) {
       throw ToolException.lacking(
-          "swarmsim  can skip only the phase %s, not \"%s\"".formatted(REMOVAL, skipped));
+          "swarmsim can skip only the phase %s, not \"%s\"".formatted(REMOVAL, skipped));
     } else if (!run.line().isOn("force") && !isConfirmed(run)) {
       run.print("[reset] Are you sure you want to proceed? [y/N]: ");
       run.note("nothing can be typed here; add --force");

@@ -22,7 +22,7 @@ final class ManifestCommand {
     boolean isStaticPod = run.node().isStaticPod(KubeNode.ETCD);
     if (isStaticPod && run.site().isTyped()) {
       throw ToolException.lacking(
-          "swarmsim  does not start etcd by hand on a control plane, where it is a static pod; edit"
+          "swarmsim does not start etcd by hand on a control plane, where it is a static pod; edit"
               + " "
               + PlaneProgram.ETCD.manifest());
     }
@@ -76,7 +76,7 @@ final class ManifestCommand {
         .forEach((flag, value) -> {
           if (flag.matches("initial-cluster|.*-(peer|client)-urls") && value.contains("http://")) {
             throw ToolException.lacking(
-                "swarmsim  does not simulate etcd without TLS; write https:// in --%s, and in the URLs of a restore or a new member"
+                "swarmsim does not simulate etcd without TLS; write https:// in --%s, and in the URLs of a restore or a new member"
                     .formatted(flag));
           }
         });
