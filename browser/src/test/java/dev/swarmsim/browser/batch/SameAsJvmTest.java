@@ -266,6 +266,31 @@ class SameAsJvmTest {
     assertContains("me:$2y$", docker("run httpd htpasswd -Bbn me secret"));
   }
 
+  /** {@code GeneratedLinesTest} compares these lines with the real shells. */
+  @Test
+  void generatedLinesPrintAlike() throws IOException {
+    Path sample =
+        Path.of(
+            "../simulator/container/src/test/resources/dev/swarmsim/simulator/container/utility/lines-bash.jsonl");
+    String furnish =
+        "mkdir -p /tmp/l/dir/sub /tmp/l/void; cd /tmp/l; printf 'pear\\napple 3\\n' | tee words"
+            + " table users.csv dir/a.conf > open";
+    both.open("{scenario: 1, name: lines, cluster: {managers: 1}}");
+    both.execute(
+        "type",
+        "shell",
+        "m1",
+        furnish + "; ls -lt; tar -cf - dir | tar -tvf -; ss -tulpn; ip addr");
+
+    for (String place : List.of("true", "docker run -it alpine")) {
+      both.execute("type", "shell", "m1", place);
+      for (String row : Files.readAllLines(sample).subList(0, 150)) {
+        both.execute(
+            "type", "shell", "m1", furnish + "\n" + ((List<?>) Json.parse(row)).getFirst());
+      }
+    }
+  }
+
   /** {@code CourseNotesTest} explains these files, and checks what their lines show. */
   @ParameterizedTest
   @ValueSource(strings = {"docker.txt", "kubernetes.txt", "compose.txt"})

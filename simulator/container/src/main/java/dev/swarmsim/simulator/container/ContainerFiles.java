@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileLayer;
 import dev.swarmsim.simulator.container.files.HostFiles;
+import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.image.Image;
@@ -119,5 +120,23 @@ public final class ContainerFiles {
     return Stream.of(directories.split(":", -1))
         .map(directory -> files.get(FileTrees.resolve(directory, command)))
         .anyMatch(content -> content != null && FileContent.isText(content));
+  }
+
+  /** Returns whether only the real image or its server may have files at or below a path. */
+  public boolean isUnknown(String path) {
+    SortedMap<String, String> files = all();
+    if (files.containsKey(path)
+        || FileTrees.below(files, path).keySet().stream().anyMatch(entry -> !entry.endsWith("/"))) {
+      return false;
+    }
+    ImageFiles listed = new ContainerSystem(processes, 0, true).imageFiles();
+    boolean directory =
+        FileTrees.isDirectory(files, path) || (listed.has(path) && !listed.isFile(path));
+    String inside = directory ? FileTrees.asDirectory(path) + "*" : path;
+    if (!mounts.isMounted(path) && listed.listsAll(FileTrees.parent(inside))) {
+      return !listed.paths(directory ? path + "/" : path).stream().allMatch((path + "/")::equals)
+          && !processes.wasDeleted(path, host.nowNanos());
+    }
+    return !ProgramRules.knowsFile(inside, mounts, processes.program());
   }
 }

@@ -51,6 +51,10 @@ public final class ImageProgram {
           "/etc/(hostname|hosts|localtime|resolv.conf|timezone)|/(dev|run|tmp|var/(cache|lib/postgresql|log|run)"
               + "|usr/share/nginx/html|usr/local/apache2/htdocs|docker-entrypoint-initdb.d)(/.*)?");
 
+  /** Variants on Alpine that install no bash. Others, such as that of postgres, do. */
+  private static final Pattern WITHOUT_BASH =
+      Pattern.compile("(golang|httpd|nginx|node|python|redis):.*alpine.*");
+
   private final Image image;
   private final Container created;
   private final ContainerSpec given;
@@ -182,9 +186,12 @@ public final class ImageProgram {
     return runsServerOf(originConfig());
   }
 
-  /** Returns whether the image has only the programs of BusyBox, and this is none of them. */
+  /** Returns whether the image is known not to have a program. */
   boolean lacks(String name) {
-    return StartChecks.isMissingInBusyBox(created, image, name);
+    boolean lacksBash =
+        image.isPublic() && WITHOUT_BASH.matcher(image.origin().orElse("")).matches();
+    return (lacksBash && name.matches("(/usr)?(/bin/)?bash"))
+        || StartChecks.isMissingInBusyBox(created, image, name);
   }
 
   private ImageConfig originConfig() {

@@ -82,8 +82,11 @@ final class ProgramRules {
    * Returns whether a path that a typed command or a server misses is really absent, apart from the
    * directories that are listed for its image.
    */
-  private static boolean knowsFile(String path, MountTable mounts, ImageProgram program) {
-    if (mounts.startsEmpty(path) && mounts.toHost(path).isPresent()) {
+  static boolean knowsFile(String path, MountTable mounts, ImageProgram program) {
+    boolean ofServer =
+        program.image().config().volumes().stream()
+            .anyMatch(volume -> UnixPaths.isIn(path, volume));
+    if (mounts.toHost(path).isPresent() && (mounts.startsEmpty(path) || ofServer)) {
       // Docker copies the image's files into a new volume, and a database writes its own.
       ImageFiles listed = ImageFiles.of(program.repository(), true);
       return !listed.isFile(path)

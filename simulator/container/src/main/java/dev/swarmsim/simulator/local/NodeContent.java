@@ -127,4 +127,9 @@ public final class NodeContent implements EngineContent {
   public void write(Container container, SortedMap<String, String> files) {
     filesOf(container).write(files, List.of());
   }
+
+  @Override
+  public boolean isUnknown(Container container, String path) {
+    return filesOf(container).isUnknown(path);
+  }
 }

@@ -75,6 +75,10 @@ public final class ContainerArchives {
    * placeholder for a file.
    */
   public SortedMap<String, String> read(String path) {
+    if (content.isUnknown(container, FileTrees.resolve("/", path))) {
+      throw EngineException.notSimulated(
+          501, "the image may have " + path + ", but its files are not simulated");
+    }
     PathStat stat = stat(path);
     SortedMap<String, String> files =
         FileTrees.moved(content.files(container), FileTrees.resolve("/", path), "/" + stat.name());

@@ -57,4 +57,11 @@ public interface EngineContent {
    * @throws EngineException if a path is read-only
    */
   void write(Container container, SortedMap<String, String> files);
+
+  /**
+   * Returns whether a real container may have files at a path at which the simulated one has none.
+   */
+  default boolean isUnknown(Container container, String path) {
+    return false;
+  }
 }

@@ -154,7 +154,10 @@ public final class ProgramCall {
 
   /** Returns whether a variable that is not set is not set by the real image either. */
   public boolean knowsVariables() {
-    return shell.assuming().rule().knowsVariables();
+    // The catalog has only the main variables of a well-known image. A probe or job relies on
+    // those.
+    return shell.assuming().rule().knowsVariables()
+        && (!isTyped() || isOnMachine() || shell.toolset() == Toolset.BUSYBOX);
   }
 
   /** Returns one of two wordings, by the maker of the system's utilities. */

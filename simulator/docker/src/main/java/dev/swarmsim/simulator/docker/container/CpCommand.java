@@ -97,12 +97,13 @@ final class CpCommand extends Subcommand {
   }
 
   private static void copyOut(ContainerArchives container, String from, UserFiles user, String to) {
+    SortedMap<String, String> files = container.read(from);
     ContainerArchives.PathStat source = container.stat(from);
     boolean into = to.matches("\\./?") || !user.list(to).isEmpty();
     if (!into) {
       checkTarget(source.isDirectory(), user.content(to).isPresent(), to);
     }
-    FileTrees.moved(container.read(from), "/" + source.name(), into ? to + "/" + source.name() : to)
+    FileTrees.moved(files, "/" + source.name(), into ? to + "/" + source.name() : to)
         .forEach((path, content) -> {
           if (!path.endsWith("/")) {
             user.write(path, content);
