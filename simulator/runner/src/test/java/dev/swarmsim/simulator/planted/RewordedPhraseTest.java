@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RewordedPhraseTest {
   @ParameterizedTest
   @CsvSource({
-    "SHELL_DIVISION, divided by zero, division by 0, sh: division by 0",
+    "SHELL_DIVISION, divided by zero, division by 0, swarmsim: division by 0",
     "ENGINE_DOWN, the Engine on %s does not answer, node %s is silent!, node m1 is silent!"
   })
   @SuppressWarnings("unchecked")
