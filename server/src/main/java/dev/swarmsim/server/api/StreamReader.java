@@ -36,8 +36,10 @@ record StreamReader(
 
   @Override
   public void lacked(Gap gap) {
-    // A terminal has one stream for both.
-    printed("swarmsim: " + gap.sentence() + (terminal ? "\r\n" : "\n"), !terminal);
+    if (gap.stops()) {
+      // A terminal has one stream for both.
+      printed("swarmsim: " + gap.sentence() + (terminal ? "\r\n" : "\n"), !terminal);
+    }
   }
 
   @Override

@@ -171,7 +171,9 @@ final class PodStreams implements StreamProxy.Reader {
 
   @Override
   public void lacked(Gap gap) {
-    output(2, "swarmsim: " + gap.sentence() + (http.flag("tty") ? "\r\n" : "\n"));
+    if (gap.stops()) {
+      output(2, "swarmsim: " + gap.sentence() + (http.flag("tty") ? "\r\n" : "\n"));
+    }
   }
 
   @Override

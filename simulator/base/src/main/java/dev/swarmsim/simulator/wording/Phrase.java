@@ -47,6 +47,7 @@ public enum Phrase {
   SHELL_NUMBER("For input string: \"%s\""),
   SHELL_END("unexpected end of file: %s"),
 
+  COMMAND_FAILS("swarmsim runs no images and cannot simulate \"%s\": unsupported commands fail"),
   COMMAND_AS_SERVER(
       "swarmsim runs no images and cannot simulate \"%s\": the container runs until it is stopped"),
   DEFAULT_COMMAND("swarmsim runs no images: without a command, %s runs until it is stopped"),

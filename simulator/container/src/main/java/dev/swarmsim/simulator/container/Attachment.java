@@ -76,7 +76,7 @@ final class Attachment implements ProcessStdin {
     step();
     timer.cancel();
     over = true;
-    processes.gap().ifPresent(reader::lacked);
+    processes.gap().or(processes.undone()::ofLog).ifPresent(reader::lacked);
     reader.ended(code);
   }
 }

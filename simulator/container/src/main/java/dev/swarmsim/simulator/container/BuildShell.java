@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Runs the command of a RUN instruction in the simulated shell, without a container. */
 public final class BuildShell {
@@ -25,6 +26,15 @@ public final class BuildShell {
    */
   public static EngineContent.CommandResult run(
       ContainerSpec process, SortedMap<String, String> files, long nowNanos) {
+    return run(process, files, nowNanos, name -> false);
+  }
+
+  /** Like {@link #run(ContainerSpec, SortedMap, long)}, in an image that lacks some programs. */
+  public static EngineContent.CommandResult run(
+      ContainerSpec process,
+      SortedMap<String, String> files,
+      long nowNanos,
+      Predicate<String> lacksProgram) {
     var variables = new TreeMap<>(Map.of("HOME", "/root", "HOSTNAME", process.getHostname()));
     variables.putAll(ImageConfig.of(process).environment());
     var context =
@@ -41,7 +51,7 @@ public final class BuildShell {
             Identity.ROOT,
             Utilities.ANY_IMAGE);
     return CommandModel.script(process.getArgsList())
-        .map(script -> Shell.evaluateAssuming(script, context))
+        .map(script -> Shell.evaluateAssuming(script, context, lacksProgram))
         .filter(Shell::ended)
         .map(shell ->
             new EngineContent.CommandResult(

@@ -417,6 +417,16 @@ public final class ContainerLifecycle {
     return processes.gap();
   }
 
+  /** Returns why its real log may have more. Internal: not a supported API. */
+  public Optional<Gap> gapOfLog() {
+    return container().flatMap(known -> processes.undone().ofLog());
+  }
+
+  /** Records a detached exec that is not simulated. Internal: not a supported API. */
+  public void skipped(Gap gap) {
+    processes.undone().detachedStopped(gap);
+  }
+
   /** Returns false if the container is known to lack a program. Internal: not a supported API. */
   public boolean mayHaveProgram(String name) {
     return !Shell.isBuiltin(name) && !ProgramRules.execLacksProgram(name, processes);

@@ -2,11 +2,13 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.ImageFiles;
+import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.settings.StartChecks;
 import dev.swarmsim.simulator.container.shell.MachineProgram;
 import dev.swarmsim.simulator.container.shell.SystemView;
 import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.container.utility.Utilities;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,8 @@ final class ContainerSystem implements SystemView {
   private Toolset toolset;
   private ImageFiles imageFiles;
   private Set<String> removedByMain;
+  private Optional<Gap> ofOwnFiles = Optional.empty();
+  private long ofOwnFilesNanos = -1;
 
   /**
    * Creates the view of a process.
@@ -85,6 +89,24 @@ final class ContainerSystem implements SystemView {
                   .collect(Collectors.toSet());
     }
     return removedByMain.contains(path) || container.wasDeleted(path, startedNanos);
+  }
+
+  @Override
+  public Optional<Gap> gap(String path, long atNanos) {
+    MountTable mounts = ProcessContexts.mounts(container.container());
+    Optional<String> onHost = mounts.toHost(path);
+    if (onHost.isPresent()) {
+      return container.hostFiles().gap(onHost.get(), atNanos);
+    } else if (isMain
+        || mounts.isReadOnly(path)
+        || path.startsWith("/run/secrets")
+        || container.injectedFiles().containsKey(path)) {
+      return Optional.empty();
+    } else if (ofOwnFilesNanos != container.ageNanos()) {
+      ofOwnFilesNanos = container.ageNanos();
+      ofOwnFiles = container.undone().ofOwnFiles();
+    }
+    return ofOwnFiles;
   }
 
   @Override

@@ -155,7 +155,11 @@ public final class ExecProcess implements ProcessStdin {
       processes.filesChanged(this, changes);
     }
     if (shell.ended()) {
-      shell.gap().ifPresent(reader::lacked);
+      shell.gap().or(shell::omission).ifPresent(reader::lacked);
+      shell
+          .gap()
+          .filter(any -> !reader.wantsOutput())
+          .ifPresent(processes.undone()::detachedStopped);
       end(shell.status());
     } else {
       wakeAt(shell.wakesNanos());

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.catalog.CatalogEntry;
 import dev.swarmsim.simulator.container.files.UnixPaths;
+import dev.swarmsim.simulator.container.settings.ForeignPrograms;
 import dev.swarmsim.simulator.container.settings.StartChecks;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageName;
@@ -50,10 +51,6 @@ public final class ImageProgram {
       Pattern.compile(
           "/etc/(hostname|hosts|localtime|resolv.conf|timezone)|/(dev|run|tmp|var/(cache|lib/postgresql|log|run)"
               + "|usr/share/nginx/html|usr/local/apache2/htdocs|docker-entrypoint-initdb.d)(/.*)?");
-
-  /** Variants on Alpine that install no bash. Others, such as that of postgres, do. */
-  private static final Pattern WITHOUT_BASH =
-      Pattern.compile("(golang|httpd|nginx|node|python|redis):.*alpine.*");
 
   private final Image image;
   private final Container created;
@@ -159,9 +156,7 @@ public final class ImageProgram {
 
   /** Returns whether the image is known to be Debian or Ubuntu, or to be based on one of them. */
   boolean extendsDebian() {
-    return origin()
-        .filter(entry -> (repository() + entry.variant().base()).matches(".*(debian|ubuntu).*"))
-        .isPresent();
+    return ForeignPrograms.extendsDebian(image);
   }
 
   /** Returns the working directory of the public image, in which that may have files. */
@@ -186,11 +181,15 @@ public final class ImageProgram {
     return runsServerOf(originConfig());
   }
 
+  /** Returns whether the image declares a volume at, above or below a directory. */
+  boolean keepsDataIn(String directory) {
+    return image.config().volumes().stream()
+        .anyMatch(volume -> UnixPaths.isIn(directory, volume) || UnixPaths.isIn(volume, directory));
+  }
+
   /** Returns whether the image is known not to have a program. */
   boolean lacks(String name) {
-    boolean lacksBash =
-        image.isPublic() && WITHOUT_BASH.matcher(image.origin().orElse("")).matches();
-    return (lacksBash && name.matches("(/usr)?(/bin/)?bash"))
+    return ForeignPrograms.lacks(image, name)
         || StartChecks.isMissingInBusyBox(created, image, name);
   }
 
@@ -227,15 +226,11 @@ public final class ImageProgram {
       return List.of("echo", String.join("\n", origin().orElseThrow().startupLines()));
     }
     if (inherited && !hasCommand() && words.equals(origin.process().getArgsList())) {
-      boolean attached =
-          created
-              .own()
-              .filter(plan -> Boolean.TRUE.equals(plan.config().get("AttachStdout")))
-              .isPresent();
+
       // Scenarios use a bare alpine as a stand-in for a server, so it exits only in the foreground.
       return words.size() == 1
               && INTERPRETERS.contains(words.getFirst())
-              && (attached || !image.isPublic())
+              && (UnsupportedCommands.isAwaited(created) || !image.isPublic())
           ? List.of("sh")
           : List.of();
     }

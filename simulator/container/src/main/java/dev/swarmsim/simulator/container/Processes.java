@@ -5,6 +5,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileLayer;
+import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.shell.NetworkAccess;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
@@ -52,6 +53,7 @@ final class Processes {
   private Optional<SteppedProcess> stepped = Optional.empty();
 
   private final NetworkLog network;
+  private final UndoneWork undone;
   private int execCount;
 
   /** See {@link #assumption()}; for a process that is not stepped, or has ended. */
@@ -89,6 +91,7 @@ final class Processes {
     this.onInputChanged = onInputChanged;
     this.interrupted = interrupted;
     this.network = new NetworkLog(this, host, false);
+    this.undone = new UndoneWork(this, host, behaviour);
   }
 
   /** Sets the image of the new container, and its secrets and configs. */
@@ -217,20 +220,34 @@ final class Processes {
     return stepped.isPresent() ? stepped.get().assumption() : assumption;
   }
 
-  /**
-   * Returns what a main process that has ended needed, and did not get or only got by assumption.
-   */
+  /** Returns what a main process has needed, and did not get or only got by assumption. */
   Optional<Gap> gap() {
     if (!behaviour.exits().isEmpty() || container().startedAtNanos() == 0 || assumesServer()) {
       return Optional.empty();
     }
-    return command()
-        .flatMap(model -> model.evaluate(ageNanos()))
+    return main()
         .flatMap(shell ->
             shell
                 .gap()
                 .or(() ->
                     shell.assumption().map(unknown -> new Gap(unknown + " is not simulated"))));
+  }
+
+  UndoneWork undone() {
+    return undone;
+  }
+
+  HostFiles hostFiles() {
+    return host.files();
+  }
+
+  boolean isWatched() {
+    return !attached.isEmpty();
+  }
+
+  /** Like {@link #evaluate}, also after the end, and without taking a step. */
+  Optional<Shell> main() {
+    return command().flatMap(model -> model.evaluate(ageNanos()));
   }
 
   /** Returns whether the main process counts as a server from its first unknown command on. */
@@ -265,9 +282,7 @@ final class Processes {
     if (!running()) {
       return Optional.empty();
     }
-    return stepped.isPresent()
-        ? stepped.get().current()
-        : command().flatMap(model -> model.evaluate(ageNanos()));
+    return stepped.isPresent() ? stepped.get().current() : main();
   }
 
   /** Evaluates the main process up to now, and performs its network steps that are due. */
@@ -508,6 +523,9 @@ final class Processes {
 
   private void mount() {
     MountTable mounts = mounts();
+    if (mounts.sharesFiles()) {
+      undone.markFilesOfImage(mounts);
+    }
     Map<String, String> mounted = mounts.mountOver(files, host.files());
     files.clear();
     files.putAll(mounted);
@@ -550,6 +568,7 @@ final class Processes {
     if (container().isOwn()) {
       // Only standalone containers can restart.
       filesAtExit = Optional.of(files());
+      undone.mainEnded();
     }
     List.copyOf(execs).forEach(process -> process.end(ContainerLifecycle.KILLED));
     detach(code);

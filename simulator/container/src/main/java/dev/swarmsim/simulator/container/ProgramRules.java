@@ -45,6 +45,11 @@ final class ProgramRules {
 
   private ProgramRules() {}
 
+  /** Returns whether the source of a bind is a system directory of the machine. */
+  static boolean isOfTheMachine(String source) {
+    return source.equals("/") || OF_THE_MACHINE.matcher(source).matches();
+  }
+
   /** Returns the role of the main process. */
   static ProgramRule.Role role(Container container, ImageProgram program, Behaviour behaviour) {
     ContainerSpec spec = container.task().getSpec().getContainer();
@@ -54,11 +59,15 @@ final class ProgramRules {
     if (CommandModel.isInteractive(spec)) {
       return ProgramRule.Role.USER;
     } else if (job && !program.runsWellKnownServer() && behaviour.exits().isEmpty()) {
-      return ProgramRule.Role.TASK;
+      return PodLabels.isInPod(spec) && UnsupportedCommands.idles(spec)
+          ? ProgramRule.Role.WORKER
+          : ProgramRule.Role.TASK;
     } else if (UnsupportedCommands.fail(container, behaviour)) {
       // The user of "docker run" waits for the output, so a success without it would mislead.
       // A kubelet reads only the exit code.
-      return PodLabels.isInPod(spec) ? ProgramRule.Role.UTILITY : ProgramRule.Role.USER;
+      return !PodLabels.isInPod(spec)
+          ? ProgramRule.Role.USER
+          : UnsupportedCommands.lasts(spec) ? ProgramRule.Role.WORKER : ProgramRule.Role.UTILITY;
     }
     return ProgramRule.Role.SERVER;
   }
@@ -70,7 +79,7 @@ final class ProgramRules {
         role,
         name -> behaviour.exits().isEmpty() && !name.equals(DEFAULT_COMMAND) && program.lacks(name),
         path ->
-            (role == ProgramRule.Role.TASK || role == ProgramRule.Role.UTILITY)
+            (role != ProgramRule.Role.SERVER && role != ProgramRule.Role.USER)
                 ? mainKnowsFile(path, MountTable.of(spec), program)
                 : knowsFile(path, MountTable.of(spec), program),
         !program.hasUnknownBase(),

@@ -54,6 +54,9 @@ final class SteppedProcess {
     stepping = false;
     host.changes().report(WorldPart.CONTAINERS);
     timer.cancel();
+    if (mounts.sharesFiles()) {
+      processes.undone().mainStepped(main, processes.isWatched());
+    }
     main.ifPresent(this::stepped);
   }
 

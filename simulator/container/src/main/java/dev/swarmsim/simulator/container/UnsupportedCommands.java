@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.utility.Utilities;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.wording.Phrase;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * <p>An unknown program may be a server, so its container keeps running. A command that consists
  * only of short-lived utilities fails as under {@code docker exec}, because its user waits for the
- * exit. The first case produces a warning, unless the scenario defines the container's exits.
+ * exit. It warns if no user waits, unless the scenario defines the container's exits.
  *
  * <p>In a task of a Swarm service, even a utility counts as a server, as the manual promises. An
  * imported swarm runs its commands, so a guessed exit would show a restart loop that it does not
@@ -35,6 +36,12 @@ final class UnsupportedCommands {
       Pattern.compile(
           "(.*/)?(\\.|ash|bash|command|env|eval|exec|nc|ping|sh|source|tail|timeout|watch|xargs)");
 
+  private static final Pattern LASTING =
+      Pattern.compile("\\b(while (true|:|sleep)|sleep (inf|[0-9]+[mhd]|[6-9][0-9]|[0-9]{3}))");
+
+  private static final Pattern IDLING =
+      Pattern.compile("\\bsleep (infinity|[0-9]+[hd]|[0-9]{4,})\\s*$");
+
   /** Images whose real default command is a shell, which exits immediately without input. */
   private static final Set<String> BASE_IMAGES = Set.of("alpine", "busybox", "debian", "ubuntu");
 
@@ -46,10 +53,30 @@ final class UnsupportedCommands {
 
   /** Returns whether unsupported commands fail in a container's main process. */
   static boolean fail(Container container, Behaviour behaviour) {
+    ContainerSpec spec = container.task().getSpec().getContainer();
     return applies(container, behaviour)
-        && CommandModel.script(CommandModel.words(container.task().getSpec().getContainer()))
+        && (PodLabels.isInPod(spec) || isAwaited(container) || !lasts(spec))
+        && CommandModel.script(CommandModel.words(spec))
             .filter(script -> ScriptCommands.of(script).noneMatch(UnsupportedCommands::mayBeServer))
             .isPresent();
+  }
+
+  /** Returns whether a container's script loops, or sleeps for a minute or more. */
+  static boolean lasts(ContainerSpec spec) {
+    return LASTING.matcher(String.join(" ", CommandModel.words(spec))).find();
+  }
+
+  /** Returns whether a container's script ends with a sleep of hours, which only keeps it alive. */
+  static boolean idles(ContainerSpec spec) {
+    return IDLING.matcher(String.join(" ", CommandModel.words(spec))).find();
+  }
+
+  /** Returns whether a client has created the container in order to show its output. */
+  static boolean isAwaited(Container container) {
+    return container
+        .own()
+        .filter(plan -> Boolean.TRUE.equals(plan.config().get("AttachStdout")))
+        .isPresent();
   }
 
   private static boolean mayBeServer(List<String> words) {
@@ -70,12 +97,12 @@ final class UnsupportedCommands {
       return Optional.of(Phrase.DEFAULT_COMMAND.with(spec.getImage()))
           .filter(text -> BASE_IMAGES.contains(ImageName.of(spec.getImage()).repository()));
     }
-    // A command that would exit quickly stops with its gap instead.
+    // A user who waits for the command sees its gap instead.
+    boolean fails = fail(container, behaviour);
     boolean unsupported =
-        !fail(container, behaviour)
+        !(fails && (isAwaited(container) || PodLabels.isInPod(spec)))
             && asServer.evaluate(Long.MAX_VALUE).map(Shell::unknown).orElse(true);
-    return unsupported
-        ? Optional.of(Phrase.COMMAND_AS_SERVER.with(String.join(" ", words)))
-        : Optional.empty();
+    Phrase phrase = fails ? Phrase.COMMAND_FAILS : Phrase.COMMAND_AS_SERVER;
+    return unsupported ? Optional.of(phrase.with(String.join(" ", words))) : Optional.empty();
   }
 }

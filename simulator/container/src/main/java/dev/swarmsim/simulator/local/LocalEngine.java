@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.host.HostContainer;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -150,6 +151,11 @@ public abstract class LocalEngine implements Engine {
   @Override
   public List<LogEntry> logEntries(String containerId) {
     return host.containers().withId(containerId).map(HostContainer::logEntries).orElse(List.of());
+  }
+
+  @Override
+  public Optional<Gap> gapOfLog(String containerId) {
+    return host.containers().withId(containerId).flatMap(one -> one.lifecycle().gapOfLog());
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.container.BuildShell;
 import dev.swarmsim.simulator.container.ContainerFiles;
 import dev.swarmsim.simulator.container.ImageStore;
+import dev.swarmsim.simulator.container.settings.ForeignPrograms;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineContent;
 import dev.swarmsim.simulator.engine.ImageInfo;
@@ -98,6 +99,15 @@ public final class NodeContent implements EngineContent {
   @Override
   public CommandResult run(ContainerSpec process, SortedMap<String, String> files) {
     return BuildShell.run(process, files, host.nowNanos());
+  }
+
+  @Override
+  public CommandResult run(Image image, ContainerSpec process, SortedMap<String, String> files) {
+    return BuildShell.run(
+        process,
+        files,
+        host.nowNanos(),
+        name -> ForeignPrograms.lacks(image, name) && !name.endsWith("bash"));
   }
 
   @Override

@@ -190,15 +190,19 @@ public final class NodeExecs implements EngineExecs {
           entry.plan,
           entry.options.directory());
       String program = entry.plan.command().getFirst();
-      boolean lacksBash =
-          program.endsWith("bash") && !container.lifecycle().mayHaveProgram(program);
-      if ((lacksBash || !Utilities.isProgram(program))
+      boolean lacksShell =
+          program.endsWith("ash") && !container.lifecycle().mayHaveProgram(program);
+      if ((lacksShell || !Utilities.isProgram(program))
           && !files.hasScript(program, entry.options.directory())) {
         if (!container.lifecycle().mayHaveProgram(program)) {
           throw ExecChecks.notFound(program);
         }
-        reader.lacked(
-            new Gap("the image may have the program " + program + ", but it is not simulated"));
+        var gap =
+            new Gap("the image may have the program " + program + ", but it is not simulated");
+        reader.lacked(gap);
+        if (!reader.wantsOutput()) {
+          container.lifecycle().skipped(gap);
+        }
         ended(entry, CANNOT_START);
         reader.ended(CANNOT_START);
         return;
@@ -221,6 +225,11 @@ public final class NodeExecs implements EngineExecs {
           @Override
           public void lacked(Gap gap) {
             output.lacked(gap);
+          }
+
+          @Override
+          public boolean wantsOutput() {
+            return reader.wantsOutput();
           }
 
           @Override

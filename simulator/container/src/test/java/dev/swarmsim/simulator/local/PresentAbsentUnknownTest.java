@@ -16,27 +16,32 @@ class PresentAbsentUnknownTest {
       quoteCharacter = '`',
       textBlock =
           """
-                  nginx    # test -f /usr/share/nginx/html/index.html && echo yes                # yes
-                  nginx    # cd /usr/share/nginx/html; echo hi > index.html; cat index.html      # hi
-                  nginx    # cd /usr/share/nginx/html; rm index.html; ls                         # 50x.html
-                  nginx    # cat /data/none 2>&1                                                 # cat: /data/none: No such file or directory
-                  nginx    # echo -e 'a\\\\tb' | wc -c                                           # 8
-                  nginx    # bash -c 'echo {a,b}'                                                # a b
-                  alpine   # ls /etc | grep -c -e passwd -e hosts                                # 2
-                  nginx    # source /dev/null 2>&1; [ a == a ] 2>/dev/null || true              # sh: source: not found
-              alpine   # echo 'echo ran' > /tmp/s; /tmp/s                                    # ran
-              nginx:alpine # bash -c true 2>&1                                              # sh: bash: not found
-          alpine   # cd /nope 2>/dev/null || echo failed                                 # failed
-                  alpine   # bash -c true 2>&1                                                   # sh: bash: not found
-                  alpine   # if false; then apk add jq; fi; echo on                              # on
-                  alpine   # which psql || which sh                                              # /bin/sh
-                  alpine   # ls --sort=time 2>/dev/null; echo $?                                 # 1
-                  alpine   # timeout 2 sleep 9; echo $?                                          # 143
-                  alpine   # cd /tmp; touch b; sleep 2; touch a; mv b c; ls -t | head -1         # a
-                  alpine   # ps | grep -c 'sleep 1d'                                             # 2
-                  -h box alpine # [ $(hostname -i) = $(ip a s eth0 2>/dev/null | awk '/inet/ {print $2}' | cut -d/ -f1) ] && hostname # box
-                  shop/app # rm -f /app/lock; test -e /app/lock || echo gone                     # gone
-                  shop/app # mkdir -p /work/a; touch /work/a/b; find /work -type f               # /work/a/b
+          nginx # test -f /usr/share/nginx/html/index.html && echo yes # yes
+          nginx # cd /usr/share/nginx/html; echo hi > index.html; cat index.html # hi
+          nginx # cd /usr/share/nginx/html; rm index.html; ls # 50x.html
+          nginx # cat /data/none 2>&1 # cat: /data/none: No such file or directory
+          nginx # echo -e 'a\\\\tb' | wc -c # 8
+          nginx # bash -c 'echo {a,b}' # a b
+          alpine # ls /etc | grep -c -e passwd -e hosts # 2
+          nginx # source /dev/null 2>&1; [ a == a ] 2>/dev/null || true # sh: source: not found
+          alpine # echo 'echo ran' > /tmp/s; /tmp/s # ran
+          nginx:alpine # bash -c true 2>&1 # sh: bash: not found
+          alpine # cd /nope 2>/dev/null || echo failed # failed
+          alpine # bash -c true 2>&1 # sh: bash: not found
+          alpine # if false; then apk add jq; fi; echo on # on
+          alpine # which psql || which sh # /bin/sh
+          alpine # ls --sort=time 2>/dev/null; echo $? # 1
+          alpine # timeout 2 sleep 9; echo $? # 143
+          alpine # cd /tmp; touch b; sleep 2; touch a; mv b c; ls -t | head -1 # a
+          alpine # ps | grep -c 'sleep 1d' # 2
+          -h box alpine # [ $(hostname -i) = $(ip a s eth0 2>/dev/null | awk '/inet/ {print $2}' | cut -d/ -f1) ] && hostname # box
+          shop/app # rm -f /app/lock; test -e /app/lock || echo gone # gone
+          shop/app # mkdir -p /work/a; touch /work/a/b; find /work -type f # /work/a/b
+          alpine # PATH=/opt; ls 2>&1; echo $? | /bin/grep -v 127 # sh: ls: not found
+          alpine # /usr/local/bin/ls 2>&1 # sh: /usr/local/bin/ls: not found
+          debian # ash -c true 2>&1 # sh: ash: not found
+          debian # bash -c 'apk add jq' 2>&1 # bash: apk: command not found
+          debian # bash -c 'cat <<< a' # a
           """)
   void whatIsKnownHasItsRealResult(String image, String script, String out) {
     TestContainer.Ended ended = new TestContainer(image + " sleep 1d").exec("", script);
@@ -50,23 +55,26 @@ class PresentAbsentUnknownTest {
       delimiter = '#',
       textBlock =
           """
-                  nginx    # cat /usr/share/nginx/html/index.html   # 125 # the content of the image's file
-                  nginx    # echo x >> /etc/nginx/nginx.conf        # 125 # the content of the image's file
-                  nginx    # test -f /etc/nginx/fastcgi_params      # 125 # may have /etc/nginx/fastcgi_params
-                  nginx    # ls /usr/bin | wc -l                    # 125 # /usr/bin has files
-                  nginx    # echo /usr/lib/*                        # 125 # /usr/lib has files
-                  nginx    # cp -r /etc/nginx /tmp                  # 125 # /etc/nginx has content of the image
-                  -v data:/usr/share/nginx/html nginx # cat /usr/share/nginx/html/index.html # 125 # may have /usr/share/nginx/html/index.html
-              -v data:/var/lib/mysql mysql # cat /var/lib/mysql/ibdata1 # 125 # may have /var/lib/mysql/ibdata1
-              postgres # printenv PG_MAJOR # 125 # a variable that the image may set
+          nginx # cat /usr/share/nginx/html/index.html # 125 # the content of the image's file
+          nginx # echo x >> /etc/nginx/nginx.conf # 125 # the content of the image's file
+          nginx # test -f /etc/nginx/fastcgi_params # 125 # may have /etc/nginx/fastcgi_params
+          nginx # ls /usr/bin | wc -l # 125 # /usr/bin has files
+          nginx # echo /usr/lib/* # 125 # /usr/lib has files
+          nginx # cp -r /etc/nginx /tmp # 125 # /etc/nginx has content of the image
+          -v data:/usr/share/nginx/html nginx # cat /usr/share/nginx/html/index.html # 125 # may have /usr/share/nginx/html/index.html
+          -v data:/var/lib/mysql mysql # cat /var/lib/mysql/ibdata1 # 125 # may have /var/lib/mysql/ibdata1
+          postgres # printenv PG_MAJOR # 125 # a variable that the image may set
           -v /srv/db:/data/db mongo # cat /data/db/WiredTiger # 125 # may have /data/db/WiredTiger
-          nginx    # nginx -t                               # 127 # the program nginx
-                  alpine   # cat /proc/1/status                     # 125 # may have /proc/1/status
-                  alpine   # ls -S                                  # 125 # the option -S
-                  alpine   # apk add jq                             # 127 # the program apk
-                  shop/app # cd /app                                # 125 # may have /app
-                  shop/app # ls --sort=time                         # 125 # the option --sort
-                  shop/app # set -u; echo $APP_HOME                 # 125 # set -u
+          nginx # nginx -t # 127 # the program nginx
+          alpine # cat /proc/1/status # 125 # may have /proc/1/status
+          alpine # ls -S # 125 # the option -S
+          alpine # apk add jq # 127 # the program apk
+          shop/app # cd /app # 125 # may have /app
+          shop/app # ls --sort=time # 125 # the option --sort
+          shop/app # set -u; echo $APP_HOME # 125 # set -u
+          alpine # cat <<< a # 125 # only bash has <<<
+          debian # set -o pipefail # 125 # pipefail
+          alpine # PATH=/bin; wc # 125 # in which directory
           """)
   void whatIsUnknownStopsTheScriptAlthoughItsErrorIsHidden(
       String image, String script, int status, String subject) {
@@ -122,5 +130,33 @@ class PresentAbsentUnknownTest {
     engine.pass(2);
 
     engine.reports("logs box", 0, "swarmsim: cat: the image may have /proc/version");
+  }
+
+  @Test
+  void imageOfOneProgramHasNoShell() {
+    var engine = new TestEngine();
+    engine.docker("run -d --name web traefik/whoami");
+
+    engine.reports("run hello-world sh", 127, "executable file not found");
+    assertTrue(engine.type("exec web sh -c true").stdout().contains("executable file not found"));
+    engine.docker("exec web wget -qO- localhost");
+  }
+
+  @Test
+  void buildFailsWithThePackageManagerOfAnotherSystem() {
+    var engine = new TestEngine();
+
+    engine.reports("build - <<< 'FROM node:22-alpine\nRUN apt-get update'", 127, "non-zero code");
+    engine.reports("build - <<< 'FROM ubuntu\nRUN apk add curl'", 127, "non-zero code");
+    engine.docker("build - <<< 'FROM ubuntu\nRUN apt-get update'");
+  }
+
+  @Test
+  void scriptWithTheLineEndsOfWindowsNamesNoInterpreter() {
+    TestContainer.Ended ended =
+        new TestContainer("alpine sleep 1d")
+            .exec("/tmp", "printf '#!/bin/sh\\r\\ntrue\\r\\n' > s; ./s");
+
+    assertEquals(new TestContainer.Ended(127, "", "sh: ./s: not found\n", Optional.empty()), ended);
   }
 }

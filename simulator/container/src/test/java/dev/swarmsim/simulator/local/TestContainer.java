@@ -41,7 +41,7 @@ public final class TestContainer {
 
           @Override
           public void lacked(Gap lacking) {
-            gap = Optional.of(lacking);
+            gap = Optional.of(lacking).filter(Gap::stops);
           }
 
           @Override

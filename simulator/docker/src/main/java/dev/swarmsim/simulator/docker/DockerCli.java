@@ -22,6 +22,7 @@ import dev.swarmsim.simulator.time.VirtualClock;
 import dev.swarmsim.simulator.wording.Gap;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -230,7 +231,7 @@ public final class DockerCli {
     /** Returns what a command without a shell has lacked. Internal: not a supported API. */
     public Optional<Gap> gap() {
       return context.streams() instanceof KeptOutput kept
-          ? kept.gaps().stream().findFirst()
+          ? kept.gaps().stream().max(Comparator.comparing(Gap::effect))
           : Optional.empty();
     }
 

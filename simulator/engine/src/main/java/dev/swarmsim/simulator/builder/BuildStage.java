@@ -141,7 +141,7 @@ final class BuildStage {
           "failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: \"%1$s\": stat %1$s: no such file or directory: unknown"
               .formatted(program));
     }
-    EngineContent.CommandResult result = node.run(process, files);
+    EngineContent.CommandResult result = node.run(image, process, files);
     String line = String.join(" ", process.getArgsList());
     return node.sleep(result.durationNanos())
         .thenApply(ended -> {

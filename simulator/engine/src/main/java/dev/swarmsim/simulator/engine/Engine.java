@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -184,6 +185,16 @@ public interface Engine {
   /** Returns {@link #logs} with their line ends. */
   default List<LogEntry> logEntries(String containerId) {
     return logs(containerId).stream().map(line -> new LogEntry(line, true)).toList();
+  }
+
+  /** Returns why the real log of a container may have more. Internal: not a supported API. */
+  default Optional<Gap> gapOfLog(String containerId) {
+    return Optional.empty();
+  }
+
+  /** Like {@link #gapOfLog}, for a task on any node. Internal: not a supported API. */
+  default Optional<Gap> gapOfTaskLog(Task task) {
+    return Optional.empty();
   }
 
   /** Returns the log of a task on any node; empty if that node is unreachable. */

@@ -29,6 +29,11 @@ public interface EngineContent {
   /** Runs the command of a RUN instruction on a file system. The caller waits for its duration. */
   CommandResult run(ContainerSpec process, SortedMap<String, String> files);
 
+  /** Like {@link #run(ContainerSpec, SortedMap)}, with what is known of the image so far. */
+  default CommandResult run(Image image, ContainerSpec process, SortedMap<String, String> files) {
+    return run(process, files);
+  }
+
   /**
    * The outcome of a RUN instruction.
    *

@@ -32,7 +32,7 @@ public interface ExecReader {
 
   /**
    * Called before the end if the process has needed something that is not simulated, so that its
-   * output and exit code may differ from the real ones. Internal: not a supported API.
+   * output or exit code may differ from the real ones. Internal: not a supported API.
    */
   default void lacked(Gap gap) {}
 

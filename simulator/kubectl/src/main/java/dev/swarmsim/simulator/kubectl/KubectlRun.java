@@ -150,11 +150,11 @@ final class KubectlRun {
   }
 
   void lacks(Gap gap) {
-    lacking = lacking.or(() -> Optional.of(gap));
+    lacking = gap.after(lacking);
     console.ifPresent(own -> own.lacks(gap));
   }
 
-  /** Returns the first thing that the command has needed, and that is not simulated. */
+  /** Returns the gravest thing that the command has needed, and that is not simulated. */
   Optional<Gap> gap() {
     return lacking;
   }

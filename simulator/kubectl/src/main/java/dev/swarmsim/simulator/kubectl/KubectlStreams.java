@@ -315,7 +315,7 @@ final class KubectlStreams {
 
                     @Override
                     public void lacked(Gap gap) {
-                      if (run.gap().isEmpty()) {
+                      if (gap.stops() && run.gap().filter(Gap::stops).isEmpty()) {
                         run.printError("swarmsim: " + gap.sentence());
                       }
                       run.lacks(gap);

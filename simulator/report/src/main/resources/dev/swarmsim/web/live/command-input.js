@@ -7,6 +7,8 @@ import {complete} from "./completion.js";
 const MAX_CHOICES = 14;
 const MAX_ROWS = 12;
 const MAX_HISTORY = 500;
+/** The commands that are offered in a container, which has no client. */
+const IN_CONTAINER = ["help", "exit"];
 
 export class CommandInput {
   element = /** @type {HTMLTextAreaElement} */ (document.getElementById("docker-line"));
@@ -19,6 +21,7 @@ export class CommandInput {
   #frame = null;
   /** @type {ShellNames} */
   #names = {directory: "/", paths: [], aliases: {}};
+  #examples = "";
   #submit;
   #interrupt;
 
@@ -59,7 +62,7 @@ export class CommandInput {
   show(frame, takesFaults = true) {
     this.#frame = frame;
     const {command, machine} = frame.orchestrator.examples;
-    this.element.placeholder = [command && this.#withProgram(command), takesFaults && `crash ${machine}`].filter(Boolean).join(", ");
+    this.#examples = [command && this.#withProgram(command), takesFaults && `crash ${machine}`].filter(Boolean).join(", ");
     this.#draw();
   }
 
@@ -87,7 +90,9 @@ export class CommandInput {
     this.element.rows = Math.min(MAX_ROWS, typed.split("\n").length);
     this.#form.classList.toggle("long", this.element.rows > 1 || typed.length > 30);
     if (!frame) return;
-    const offers = typed ? complete(typed, frame, this.#names).choices.slice(0, MAX_CHOICES) : frame.orchestrator.suggestions(frame).map(words => this.#withProgram(words));
+    this.element.placeholder = this.#names.container ? "exit leaves the container" : this.#examples;
+    const commands = this.#names.container ? IN_CONTAINER : frame.orchestrator.suggestions(frame).map(words => this.#withProgram(words));
+    const offers = typed ? complete(typed, frame, this.#names).choices.slice(0, MAX_CHOICES) : commands;
     if (!differs(this.#suggestions, !typed, offers)) return;
     /** @param {string} offer */
     const take = offer => {

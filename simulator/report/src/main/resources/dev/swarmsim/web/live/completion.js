@@ -2,7 +2,7 @@
 /** @import {State} from "../model/types.js" */
 import {FAULTS} from "../orchestrators/faults.js";
 
-/** @typedef {{directory: string, paths: string[], aliases: Record<string, string>}} ShellNames what the chosen machine has */
+/** @typedef {{directory: string, paths: string[], aliases: Record<string, string>, container?: string}} ShellNames what the chosen machine has */
 
 /** The commands of the shell that are long enough to complete. `help` lists all. */
 const COMMANDS = ["explain", "export", "help", "hostname", "systemctl"];

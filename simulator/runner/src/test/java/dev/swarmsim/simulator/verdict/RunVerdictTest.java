@@ -280,7 +280,7 @@ class RunVerdictTest {
           swarm      ; shell: docker service ls | grep wbe || true, lacks: web     ; undecided
           swarm      ; docker: ps, on: w1, lacks: Exited                           ; undecided
           swarm      ; docker: ps -a, on: w1, lacks: Exited                        ; passed
-          swarm      ; docker: service logs web, lacks: ERROR                      ; passed
+          swarm      ; docker: service logs web, lacks: ERROR                      ; undecided
           swarm      ; docker: service ls -q, as: ID}, {at: 40s, docker: service ls, lacks: $ID ; undecided
           swarm      ; docker: service create -d --name shop_db redis}, {at: 40s, docker: service ls, lacks: shpo_db ; undecided
           kubernetes ; shell: kubectl get pods -n shpo 2>&1, lacks: web            ; undecided
@@ -290,7 +290,7 @@ class RunVerdictTest {
           kubernetes ; kubectl: get pods -o yaml, lacks: 'nginx:1'                 ; passed
           kubernetes ; kubectl: get pods, lacks: nginx                             ; undecided
           kubernetes ; kubectl: run db --image redis --dry-run=server}, {at: 40s, kubectl: get pods, lacks: db ; passed
-          kubernetes ; kubectl: logs -l app=web, lacks: error                      ; passed
+          kubernetes ; kubectl: logs -l app=web, lacks: error                      ; undecided
           kubernetes ; kubectl: logs -l app=wbe, lacks: error                      ; undecided
           kubernetes ; shell: kubectl get pods | grep Runing || true, lacks: web   ; undecided
           kubernetes ; shell: kubectl get pods | grep Pending || true, lacks: web  ; passed

@@ -47,7 +47,7 @@ final class CommandSteps {
 
     @Override
     public void lacked(Gap lacking) {
-      gap = Optional.of(lacking);
+      gap = lacking.after(gap);
     }
 
     void ended(CommandClient.Result result) {
@@ -189,13 +189,18 @@ final class CommandSteps {
   /**
    * An error or a short list that comes from a gap is not the real one, unless the step says so.
    */
-  private static Optional<String> whyGapProvesNothing(Action.Command step, Clients clients) {
+  private Optional<String> whyGapProvesNothing(Action.Command step, Clients clients) {
     int exit = step.exit().orElse(0);
     if (clients.gap.isEmpty()
         || (step.refused().isEmpty() && exit == 0 && step.lacks().isEmpty())) {
       return Optional.empty();
     }
     String sentence = clients.gap.get().sentence();
+    if (!clients.gap.get().isAtLeast(Gap.Effect.SKIPS)) {
+      return new KnownNames(context.cluster(), step)
+          .foreignSubject()
+          .map(text -> "it could not show \"%s\", since %s".formatted(text, sentence));
+    }
     // A single word may be only the name of the file or program.
     boolean quotesIt =
         Stream.concat(step.refused().stream(), step.shows().stream())

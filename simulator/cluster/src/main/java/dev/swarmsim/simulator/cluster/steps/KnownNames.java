@@ -86,6 +86,17 @@ final class KnownNames {
         || (text.contains("_") && Stream.of(text.split("_", 2)).allMatch(this::isMentioned));
   }
 
+  /** Finds a text whose absence the step claims, and that nothing else in the scenario has made. */
+  Optional<String> foreignSubject() {
+    List<String> searched = Stream.concat(step.lacks().stream(), grepped(step.command())).toList();
+    // Without such a text the step expects an error, which is about the last word of its command.
+    return (searched.isEmpty()
+            ? words(step.command()).toList().reversed().stream().limit(1)
+            : searched.stream())
+        .filter(text -> !isKnown(text))
+        .findFirst();
+  }
+
   boolean isKnown(String text) {
     // A program may have used any word in its earlier steps.
     return rest.isEmpty()

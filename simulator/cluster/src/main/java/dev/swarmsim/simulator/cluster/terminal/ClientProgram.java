@@ -251,7 +251,11 @@ final class ClientProgram implements CommandConsole {
 
   @Override
   public void lacks(Gap found) {
-    gap = gap.or(() -> Optional.of(found));
+    if (found.stops()) {
+      gap = found.after(gap);
+    } else {
+      call.omits(found);
+    }
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.container.files.FileStore;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.shell.FileAccessException;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -263,6 +264,11 @@ final class MachineFiles implements FileStore {
     return cluster.containers(machine).stream()
         .flatMap(runtime -> runtime.all().stream())
         .map(container -> CONTAINERS + "/" + container.id() + "/");
+  }
+
+  @Override
+  public Optional<Gap> gap(String path) {
+    return host.gap(path, Long.MAX_VALUE);
   }
 
   @Override

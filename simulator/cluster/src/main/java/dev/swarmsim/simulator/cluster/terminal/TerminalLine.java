@@ -96,7 +96,7 @@ public final class TerminalLine {
     return result;
   }
 
-  /** Returns the thing that is not simulated, and at which it has ended. */
+  /** Returns the gravest thing that it has needed, and that is not simulated. */
   Optional<Gap> gap() {
     return shell.flatMap(ShellLine::gap);
   }
@@ -126,6 +126,9 @@ public final class TerminalLine {
             .whenComplete((status, bug) -> {
               if (bug == null) {
                 notes.get().forEach(note -> write("swarmsim: " + note + "\n", true));
+                gap()
+                    .filter(gap -> gap.isAtLeast(Gap.Effect.OMITS) && !gap.stops())
+                    .ifPresent(gap -> remark(gap.sentence()));
                 end(status);
               } else {
                 result.completeExceptionally(bug);

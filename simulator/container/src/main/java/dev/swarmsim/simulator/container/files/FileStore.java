@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container.files;
 
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -39,6 +40,11 @@ public interface FileStore {
 
   /** Sets that time, as for a file that was moved. */
   default void modifiedNanos(String path, long timeNanos) {}
+
+  /** Returns why a real path of a machine may have more, because a program has not run. */
+  default Optional<Gap> gap(String path) {
+    return Optional.empty();
+  }
 
   /** Returns whether a real directory has no other entries than those of {@link #paths}. */
   default boolean listsAll(String directory) {

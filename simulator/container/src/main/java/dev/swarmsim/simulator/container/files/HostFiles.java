@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container.files;
 
 import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,14 @@ public final class HostFiles {
   /** The directories of all volumes. They are kept apart, since a volume without entries is new. */
   private final FileLayer volumes = new FileLayer(Map.of());
 
+  /**
+   * The paths at and below which a real machine has more, with the gaps in the order of gravity.
+   */
+  private final SortedMap<String, List<Mark>> marks = new TreeMap<>();
+
   private int generation;
+
+  private record Mark(Gap gap, long sinceNanos) {}
 
   /**
    * A directory whose files are on a server. It receives the changes by the server's other clients.
@@ -84,6 +92,34 @@ public final class HostFiles {
   /** Shows the directory of a volume to the machine's shell, until {@link #removeAll}. */
   public void addVolume(String name) {
     volumes.apply(new FileChange(0, FileChange.Kind.WRITE, volumePath(name) + "/", ""));
+  }
+
+  /** Records that a program which has not run may have written at or below a path. */
+  public void mark(String path, Gap gap, long nowNanos) {
+    Optional<Remote> remote = remoteOf(path);
+    if (remote.isPresent()) {
+      remote.get().server.mark(remote.get().onServer(path), gap, nowNanos);
+      return;
+    }
+    List<Mark> known = marks.computeIfAbsent(path, first -> new ArrayList<>());
+    if (known.isEmpty() || !known.getLast().gap().isAtLeast(gap.effect())) {
+      known.add(new Mark(gap, nowNanos));
+    }
+  }
+
+  /** Returns the gravest gap of a path at a time, so that a script's past does not change. */
+  public Optional<Gap> gap(String path, long atNanos) {
+    Optional<Remote> remote = remoteOf(path);
+    if (remote.isPresent()) {
+      return remote.get().server.gap(remote.get().onServer(path), atNanos);
+    }
+    Optional<Gap> gravest = Optional.empty();
+    for (String at = path; !marks.isEmpty() && !at.equals("/"); at = FileTrees.parent(at)) {
+      for (Mark mark : marks.getOrDefault(at, List.of())) {
+        gravest = mark.sinceNanos() <= atNanos ? mark.gap().after(gravest) : gravest;
+      }
+    }
+    return gravest;
   }
 
   /** Subscribes a running container to all later changes. */
@@ -188,6 +224,7 @@ public final class HostFiles {
     generation += root.equals("/") ? 1 : 0;
     files.removeAll(root);
     volumes.removeAll(root);
+    marks.keySet().removeIf(path -> UnixPaths.isIn(path, root));
     for (Remote remote : List.copyOf(remotes.values())) {
       if (UnixPaths.isIn(remote.mountPoint, root)) {
         remote.server.unwatch(remotes.remove(remote.mountPoint));

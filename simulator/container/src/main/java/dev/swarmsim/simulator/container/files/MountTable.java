@@ -24,7 +24,8 @@ public final class MountTable {
    * @param source the path on the machine; empty if the files last only while the container runs,
    *     as in a tmpfs or the anonymous volume of a task
    */
-  private record Entry(String target, Optional<String> source, boolean readOnly, boolean bind) {}
+  private record Entry(
+      String target, Optional<String> source, boolean readOnly, boolean bind, boolean copies) {}
 
   /** Deepest first. */
   private final List<Entry> entries;
@@ -57,7 +58,8 @@ public final class MountTable {
         UnixPaths.resolve("/", mount.getTarget()),
         source,
         mount.getReadOnly(),
-        mount.getType() == Mount.Type.BIND);
+        mount.getType() == Mount.Type.BIND,
+        mount.getType() == Mount.Type.VOLUME && !mount.getVolume().getNoCopy());
   }
 
   private Optional<Entry> mountOf(String path) {
@@ -67,6 +69,16 @@ public final class MountTable {
   /** Returns whether the container mounts any of the machine's files. */
   public boolean sharesFiles() {
     return entries.stream().anyMatch(entry -> entry.source().isPresent());
+  }
+
+  /** Returns the mount points whose files are the machine's. */
+  public List<String> sharedTargets() {
+    return entries.stream().filter(entry -> entry.source().isPresent()).map(Entry::target).toList();
+  }
+
+  /** Returns whether a path is in a volume that gets the image's files if it is empty. */
+  public boolean copiesImage(String path) {
+    return mountOf(path).filter(Entry::copies).isPresent();
   }
 
   /** Returns whether a path is in a mount rather than in the root file system. */

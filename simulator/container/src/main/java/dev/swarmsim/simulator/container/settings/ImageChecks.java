@@ -29,11 +29,13 @@ final class ImageChecks {
 
   private final Supplier<SortedMap<String, String>> simulatedFiles;
   private final boolean busyBox;
+  private final Image image;
 
   ImageChecks(ContainerSpec given, Image image, Supplier<SortedMap<String, String>> files) {
     this.spec = image.isPublic() ? given : image.config().applyTo(given);
     this.files = isKnown(image) ? Optional.of(files.get()) : Optional.empty();
     this.simulatedFiles = files;
+    this.image = image;
     this.busyBox = StartChecks.isBusyBox(image);
   }
 
@@ -117,6 +119,8 @@ final class ImageChecks {
       return Optional.of(words.getFirst())
           .filter(this::isMissingInBusyBox)
           .map(ImageChecks::notFound);
+    } else if (!words.isEmpty() && isMissingInBareImage(words.getFirst())) {
+      return Optional.of(notFound(words.getFirst()));
     } else if (files.isEmpty() || words.isEmpty() || HiddenValues.isHidden(words.getFirst())) {
       return Optional.empty();
     }
@@ -135,25 +139,37 @@ final class ImageChecks {
     return mayBeFile(path) ? Optional.empty() : Optional.of(notFound(program));
   }
 
+  boolean isMissingInBusyBox(String program) {
+    return BusyBoxPrograms.lack(program.substring(program.lastIndexOf('/') + 1))
+        && !mayBeSupplied(program);
+  }
+
+  /** Without a command, the words may be arguments of an entrypoint, which hello-world lacks. */
+  private boolean isMissingInBareImage(String program) {
+    return ForeignPrograms.isMissingInBareImage(image, program)
+        && (spec.getCommandCount() > 0 || image.origin().orElseThrow().startsWith("hello-world:"))
+        && !mayBeSupplied(program);
+  }
+
   /**
    * A volume may supply a program: at its path, or in a directory of the container's own PATH. So
    * may a secret, a config or a copied file of that name.
    */
-  boolean isMissingInBusyBox(String program) {
+  private boolean mayBeSupplied(String program) {
     String path = FileTrees.resolve(spec.getDir(), program);
     boolean mayBeMounted =
         program.contains("/")
             ? spec.getMountsList().stream()
                 .anyMatch(
                     mount -> (path + "/").startsWith(FileTrees.asDirectory(mount.getTarget())))
-            : spec.getEnvList().stream().anyMatch(entry -> entry.startsWith("PATH="))
+            : ((busyBox || spec.getMountsCount() > 0)
+                    && spec.getEnvList().stream().anyMatch(entry -> entry.startsWith("PATH=")))
                 || spec.getMountsList().stream()
                     .anyMatch(mount -> mount.getTarget().matches(".*bin(/.*)?|/usr(/local)?/?"));
     String name = program.substring(program.lastIndexOf('/') + 1);
-    return !mayBeMounted
-        && !HiddenValues.isHidden(program)
-        && BusyBoxPrograms.lack(name)
-        && addedPaths().noneMatch(file -> ("/" + file).endsWith("/" + name));
+    return mayBeMounted
+        || HiddenValues.isHidden(program)
+        || addedPaths().anyMatch(file -> ("/" + file).endsWith("/" + name));
   }
 
   private Stream<String> addedPaths() {

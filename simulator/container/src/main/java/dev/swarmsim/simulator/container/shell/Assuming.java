@@ -55,6 +55,15 @@ final class Assuming {
   /** Whether the latest step of a network tool failed without any assumption. */
   private boolean networkExplainsFailure;
 
+  /** What its first assumption means. */
+  private Ending ending = Ending.SKIPS_WORK;
+
+  private enum Ending {
+    SKIPS_WORK,
+    SERVES,
+    IDLES
+  }
+
   /** The number of enclosing conditions, pipes and substitutions. */
   private int observers;
 
@@ -69,6 +78,15 @@ final class Assuming {
 
   Optional<String> assumption() {
     return assumption;
+  }
+
+  /** Returns its assumption, unless that is only the server or the idle wait in which it ends. */
+  Optional<String> undone() {
+    return assumption.filter(any -> ending == Ending.SKIPS_WORK);
+  }
+
+  boolean serves() {
+    return ending == Ending.SERVES;
   }
 
   /** Returns whether nothing has been assumed or doubted, so that all values are the real ones. */
@@ -167,10 +185,32 @@ final class Assuming {
         && words.stream().anyMatch(word -> word.matches("-[fF]"))) {
       return shell.clock().sleep(Long.MAX_VALUE);
     }
+    if (assumption.isEmpty() && !succeeds()) {
+      ending = endingIn(words);
+    }
     note(describe(name));
     return !succeeds() || observers > 0 || replaces || OF_THE_SHELL.contains(name)
         ? ControlFlow.UNKNOWN
         : shell.clock().sleep(programRule.takesNanos());
+  }
+
+  /** A last command is a server, unless it names a file that the user may look for later. */
+  private Ending endingIn(List<String> words) {
+    if (String.join(" ", words).matches("(/usr/bin/)?tail -[fF] /dev/null")) {
+      return Ending.IDLES;
+    }
+    boolean namesFile =
+        words.stream()
+            .skip(1)
+            .map(word -> word.replaceFirst("^[^/]*=", ""))
+            .anyMatch(path ->
+                path.startsWith("/tmp/")
+                    || (shell.context().mounts().isMounted(path)
+                        && !shell.context().mounts().isMountPoint(path)
+                        && !shell.tree().isTaken(path)));
+    return shell.endsScript() && !namesFile && !shell.commands().has(words.getFirst())
+        ? Ending.SERVES
+        : Ending.SKIPS_WORK;
   }
 
   /**
@@ -211,8 +251,11 @@ final class Assuming {
       return flow;
     }
     note(doubt.orElse("this script"));
+    boolean stays = flow == ControlFlow.UNKNOWN && programRule.role() == ProgramRule.Role.WORKER;
     return shell
         .continuation()
-        .ifNext(shell.clock().sleep(programRule.takesNanos()), () -> ControlFlow.EXIT);
+        .ifNext(
+            shell.clock().sleep(stays ? Long.MAX_VALUE : programRule.takesNanos()),
+            () -> ControlFlow.EXIT);
   }
 }

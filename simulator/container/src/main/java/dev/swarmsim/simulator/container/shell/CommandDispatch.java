@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.container.tool.NetworkTools;
 import dev.swarmsim.simulator.container.tool.RealOptions;
 import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
+import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
@@ -30,8 +31,12 @@ final class CommandDispatch {
       Pattern.compile(
           "cmp|dd|df|du|git|gzip|helm|ln|man|nl|od|paste|ps|rev|ss|stat|tac|top|tree|zsh");
 
-  /** The programs that BusyBox does not have. */
-  private static final Set<String> OF_GNU = Set.of("bash", "envsubst");
+  /** The programs that only BusyBox has, or that it does not have. */
+  private static final Set<String> NOT_EVERYWHERE = Set.of("ash", "bash", "envsubst");
+
+  /** The programs that a shell runs without searching its PATH. */
+  private static final Set<String> ALSO_BUILT_IN =
+      Set.of("[", "echo", "false", "printf", "pwd", "test", "true");
 
   /** Every shell has these, so that "not found" would be false. */
   private static final Set<String> MISSING =
@@ -163,7 +168,17 @@ final class CommandDispatch {
             .or(() -> Optional.ofNullable(shell.context().system().programs().get(name)));
     Builtins.Command builtin =
         Builtins.OF_THE_SHELL.getOrDefault(name, Builtins.PROGRAMS.get(name));
-    if ((OF_GNU.contains(name) && shell.assuming().isMissing(path))
+    if ((program.isPresent() || has(name))
+        && !isBuiltin(name)
+        && !(path.equals(name) && ALSO_BUILT_IN.contains(name))) {
+      FileTree.Presence presence = presenceOf(path, name);
+      if (presence == FileTree.Presence.ABSENT) {
+        return notFound(path);
+      } else if (presence == FileTree.Presence.UNKNOWN) {
+        return lacks("it is not known in which directory the real system has " + name);
+      }
+    }
+    if ((NOT_EVERYWHERE.contains(name) && shell.assuming().isMissing(path))
         || (name.equals("source") && shell.isDash())) {
       return notFound(path);
     } else if (name.equals("cat")
@@ -190,8 +205,36 @@ final class CommandDispatch {
     return shell.isTyped() ? shell.reject(notSimulated(words), NOT_FOUND) : ControlFlow.UNKNOWN;
   }
 
+  /** Returns whether the path of a simulated program, or else the PATH, leads to it. */
+  private FileTree.Presence presenceOf(String path, String name) {
+    boolean ofSystem = !name.matches("(docker|kube|etcd|crictl).*");
+    if (!path.equals(name)) {
+      // Only the clients and the tools of a cluster are installed by hand.
+      if (path.startsWith("/usr/local/") && ofSystem) {
+        return shell.isOnMachine() || shell.tree().lookUp(path) == FileTree.Presence.ABSENT
+            ? FileTree.Presence.ABSENT
+            : FileTree.Presence.UNKNOWN;
+      }
+      return FileTree.Presence.PRESENT;
+    }
+    String search = shell.scope().variable("PATH").orElse(":/bin:/usr/bin");
+    List<String> directories = List.of(search.replaceAll("/(:|$)", "$1").split(":", -1));
+    if (HiddenValues.isHidden(search)
+        || directories.containsAll(List.of("/bin", "/usr/bin"))
+        || (directories.contains("/usr/bin") && shell.toolset() == Toolset.GNU)) {
+      return FileTree.Presence.PRESENT;
+    }
+    return directories.stream()
+                .anyMatch(directory -> DIRECTORY.matcher(directory + "/a").lookingAt())
+            || !shell.assuming().isCertain()
+        ? FileTree.Presence.UNKNOWN
+        : FileTree.Presence.ABSENT;
+  }
+
   private ControlFlow notFound(String name) {
-    shell.printError("%s: %s: not found\n".formatted(shell.name(), name));
+    String ofBash = name.contains("/") ? FileAccessException.NO_SUCH_FILE : "command not found";
+    shell.printError(
+        "%s: %s: %s\n".formatted(shell.name(), name, shell.isBash() ? ofBash : "not found"));
     return shell.ended(NOT_FOUND);
   }
 

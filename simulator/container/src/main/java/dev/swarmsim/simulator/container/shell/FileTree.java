@@ -6,7 +6,9 @@ import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileStore;
 import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.files.UnixPaths;
+import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -153,7 +155,22 @@ public final class FileTree {
       throw unknown(
           path, "the image may have " + resolve(path) + ", but its files are not simulated");
     }
+    if (presence == Presence.ABSENT) {
+      Optional<Gap> gap = consult(path, Gap.Effect.MAY_OMIT);
+      if (shell.isTyped() && gap.filter(found -> found.isAtLeast(Gap.Effect.SKIPS)).isPresent()) {
+        throw unknown(path, resolve(path) + " may exist, because " + gap.get().sentence());
+      }
+    }
     return presence == Presence.PRESENT;
+  }
+
+  /** Returns the gap of a path, and records it for the script's results if it is grave enough. */
+  private Optional<Gap> consult(String path, Gap.Effect least) {
+    String whole = resolve(path);
+    Optional<Gap> gap =
+        files.gap(whole).or(() -> shell.context().system().gap(whole, shell.clock().nowNanos()));
+    gap.filter(found -> found.isAtLeast(least)).ifPresent(shell::omits);
+    return gap;
   }
 
   private IllegalArgumentException unknown(String path, String why) {
@@ -242,6 +259,10 @@ public final class FileTree {
             .orElseThrow(() ->
                 unknown(path, "the content of the image's file " + whole + " is not simulated"));
     shell.assuming().readFile(whole, text);
+    var _ = consult(path, Gap.Effect.SKIPS);
+    if (HttpReply.hasPlaceholder(text)) {
+      shell.omits(HttpReply.MADE_UP);
+    }
     return Optional.of(text);
   }
 
@@ -296,6 +317,7 @@ public final class FileTree {
 
   /** Returns the sorted names in a directory that are simulated, or listed for its image. */
   public List<String> knownNames(String path) {
+    var _ = consult(path, Gap.Effect.MAY_OMIT);
     String prefix = UnixPaths.asDirectory(resolve(path));
     var entries = new ArrayList<>(files.paths(prefix));
     image().paths(prefix).stream().filter(entry -> isOfImage(resolve(entry))).forEach(entries::add);
@@ -351,6 +373,7 @@ public final class FileTree {
     if (ofImage || (!shell.isOnMachine() && !hasFile(whole) && !isComplete(path))) {
       throw unknown(path, whole + " has content of the image, which is not simulated");
     }
+    var _ = consult(path, Gap.Effect.OMITS);
     entries.forEach((entry, text) -> shell.work().counted(entry + text));
     return entries;
   }

@@ -25,6 +25,9 @@ final class Interpreter {
    */
   private int unfinished;
 
+  /** Like {@link #unfinished}, for the whole script. */
+  private int followed;
+
   /** Whether the status is that of a tested command, which does not end a script (POSIX, set). */
   private boolean statusWasTested;
 
@@ -41,6 +44,11 @@ final class Interpreter {
   /** Returns whether nothing follows the running command in its line of text. */
   boolean endsLine() {
     return unfinished == 0;
+  }
+
+  /** Returns whether nothing follows the running command at all. */
+  boolean endsScript() {
+    return followed == 0;
   }
 
   ControlFlow run(Script script) {
@@ -64,8 +72,12 @@ final class Interpreter {
     if (!shell.work().step()) {
       return ControlFlow.SUSPENDED;
     }
+    boolean last = index == script.steps().size() - 1;
     Supplier<ControlFlow> command =
-        () -> step.negated() ? shell.assuming().observed(() -> nested(step)) : nested(step);
+        () ->
+            step.negated()
+                ? shell.assuming().observed(() -> nested(step, last))
+                : nested(step, last);
     statusWasTested = false;
     ControlFlow flow = exitsOnError() && isTested(script, index) ? tested(command) : command.get();
     return continuation.ifNext(flow, () -> checkStatus(script, index));
@@ -105,18 +117,21 @@ final class Interpreter {
             || (command instanceof ShellCommand.Group group && !group.subshell());
   }
 
-  private ControlFlow nested(Script.Step step) {
+  private ControlFlow nested(Script.Step step, boolean last) {
     if (nesting == MAX_NESTING) {
       return shell.reject(Phrase.SHELL_DEPTH.with());
     }
     int continues = step.endsLine() && step.command() instanceof ShellCommand.Simple ? 0 : 1;
+    int follows = last && step.command() instanceof ShellCommand.Simple ? 0 : 1;
     nesting++;
     unfinished += continues;
+    followed += follows;
     return continuation.then(
         run(step.command()),
         flow -> {
           nesting--;
           unfinished -= continues;
+          followed -= follows;
           return flow;
         });
   }

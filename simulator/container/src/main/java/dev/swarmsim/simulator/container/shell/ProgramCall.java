@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.container.tool.RealOptions;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
 import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -332,6 +333,17 @@ public final class ProgramCall {
    */
   public void note(String text) {
     shell.note(text);
+  }
+
+  /** Records that its output may lack something of the real one. */
+  public void omits(Gap gap) {
+    shell.omits(gap);
+  }
+
+  /** Like {@link #note}, for a list that has only what the user has made. */
+  public void noteOmission(String text) {
+    note(text);
+    omits(new Gap(text, Gap.Effect.MAY_OMIT));
   }
 
   /** Returns a result that ends the whole line, because something is not simulated. */

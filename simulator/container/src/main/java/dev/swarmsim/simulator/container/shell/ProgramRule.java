@@ -30,10 +30,6 @@ public record ProgramRule(
           false,
           false);
 
-  /** The rule for a build, which knows nothing about its base image. */
-  static final ProgramRule OF_BUILD =
-      new ProgramRule(Role.SERVER, name -> false, path -> path.startsWith("/tmp/"), false, false);
-
   /** How long an assumed command takes, except in a probe. */
   private static final long TAKES_NANOS = 1_000_000_000L;
 
@@ -44,10 +40,21 @@ public record ProgramRule(
     TASK,
     /** Another container of a pod, whose script has only short-lived utilities. */
     UTILITY,
+    /**
+     * Like {@link #UTILITY}, for a script that loops or sleeps long, so that it is not meant to
+     * end.
+     */
+    WORKER,
     /** A health check, a probe or a hook. */
     PROBE,
     /** A typed command, as of {@code exec}. It assumes nothing, and stops at what is unknown. */
     USER
+  }
+
+  /** Returns the rule for a build, which knows none of the files of its base image. */
+  static ProgramRule ofBuild(Predicate<String> lacksProgram) {
+    return new ProgramRule(
+        Role.SERVER, lacksProgram, path -> path.startsWith("/tmp/"), false, false);
   }
 
   /** Returns whether the process ends with success where it cannot be followed. */

@@ -13,6 +13,7 @@ record Redirection(boolean ofErrors, Kind kind, Word file) {
     FILE,
     FILE_APPENDED,
     INPUT,
-    HERE_DOCUMENT
+    HERE_DOCUMENT,
+    HERE_STRING
   }
 }

@@ -93,7 +93,7 @@ final class ScriptFiles {
   ControlFlow execute(String path, List<String> arguments) {
     String first;
     try {
-      first = shell.tree().read(path).lines().findFirst().orElse("").strip();
+      first = shell.tree().read(path).split("\n", 2)[0].replaceFirst("[ \t]+$", "");
     } catch (FileAccessException denied) {
       shell.fail(denied);
       return shell.ended(shell.tree().exists(path) ? NOT_EXECUTABLE : CommandDispatch.NOT_FOUND);
@@ -102,10 +102,15 @@ final class ScriptFiles {
     }
     List<String> parameters = Stream.concat(Stream.of(path), arguments.stream()).toList();
     Matcher shebang = SHEBANG.matcher(first);
-    if (shebang.matches()
-        && shebang.group(1).equals("bash")
-        && shell.assuming().isMissing("bash")) {
-      shell.printError("sh: " + path + ": not found\n");
+    // The kernel takes a carriage return for a part of the interpreter's name.
+    if (first.matches("#! ?\\S+\r")
+        || (shebang.matches()
+            && shebang.group(1).endsWith("ash")
+            && shell.assuming().isMissing(shebang.group(1).replace("dash", "sh")))) {
+      shell.printError(
+          shell.isBash()
+              ? "bash: " + path + ": cannot execute: required file not found\n"
+              : "sh: " + path + ": not found\n");
       return shell.ended(CommandDispatch.NOT_FOUND);
     } else if (shebang.matches()) {
       return script(shebang.group(1), parameters, Stream.ofNullable(shebang.group(2)).toList());
@@ -167,7 +172,9 @@ final class ScriptFiles {
             letter == 'o'
                 ? String.valueOf(rest.poll())
                 : List.of("errexit", "nounset", "xtrace").get("eux".indexOf(letter));
-        if (!name.matches("errexit|nounset|pipefail|xtrace")) {
+        // Only recent versions of dash have pipefail.
+        if (!name.matches("errexit|nounset|pipefail|xtrace")
+            || (name.equals("pipefail") && shell.isDash())) {
           return ControlFlow.UNKNOWN;
         }
         shell

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -58,6 +59,7 @@ public final class Shell {
   private Optional<Gap> gap = Optional.empty();
 
   private Optional<Gap> partial = Optional.empty();
+  private Optional<Gap> omission = Optional.empty();
   private int status;
   private ControlFlow end = ControlFlow.NEXT;
 
@@ -175,6 +177,10 @@ public final class Shell {
     return interpreter.endsLine();
   }
 
+  boolean endsScript() {
+    return interpreter.endsScript();
+  }
+
   boolean writesToPipe() {
     return interpreter.writesToPipe();
   }
@@ -193,15 +199,34 @@ public final class Shell {
     return gap.or(() -> partial);
   }
 
+  /**
+   * Returns the gravest gap that has not stopped the script, but may have shortened its results.
+   */
+  public Optional<Gap> omission() {
+    return omission;
+  }
+
+  /** Returns why the script has not done all that the real one would; empty if it has. */
+  public Optional<String> undone() {
+    return gap.map(Gap::sentence)
+        .or(() -> assuming.undone().map(unknown -> unknown + " is not simulated"));
+  }
+
+  /** Returns whether the script has ended in a program that is taken for a server. */
+  public boolean serves() {
+    return assuming.serves();
+  }
+
   /** Evaluates a script to its end. Unsupported commands succeed without output, as in a build. */
-  public static Shell evaluateAssuming(Script script, ProcessContext context) {
+  public static Shell evaluateAssuming(
+      Script script, ProcessContext context, Predicate<String> lacksProgram) {
     var shell =
         new Shell(
             context,
             NetworkAccess.NONE,
             Long.MAX_VALUE,
             Long.MAX_VALUE,
-            ProgramRule.OF_BUILD,
+            ProgramRule.ofBuild(lacksProgram),
             Optional.empty());
     shell.assumed = Optional.of(new ArrayList<>());
     shell.start(script);
@@ -452,6 +477,12 @@ public final class Shell {
     } else {
       note(sentence);
     }
+  }
+
+  /** Records that a result may lack something of the real one. The script continues. */
+  void omits(Gap found) {
+    omission = found.after(omission);
+    line.ifPresent(typed -> typed.omits(found));
   }
 
   /** Shows and forgets a gap, after which an interactive shell reads its next command. */

@@ -154,7 +154,7 @@ public final class ShellLine {
     return status;
   }
 
-  /** Returns the thing that is not simulated, and at which the line has ended. */
+  /** Returns the gravest thing that the line has needed, and that is not simulated. */
   public Optional<Gap> gap() {
     return gap;
   }
@@ -293,6 +293,10 @@ public final class ShellLine {
   /** Shows a sentence of swarmsim itself, which no redirection hides. */
   void note(String text) {
     root().output.write("swarmsim: " + text + "\n", true);
+  }
+
+  void omits(Gap found) {
+    root().gap = found.after(root().gap);
   }
 
   /** Ends the whole line at something that is not simulated. */

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -143,6 +144,11 @@ final class ShellOutput {
                           worded("open", word, () -> input(word)), !word.startsWith("/dev/"))),
                   command);
       case HERE_DOCUMENT -> shell.stdin().piped(word, command);
+      case HERE_STRING ->
+          shell.isBash() || shell.toolset() == Toolset.UNKNOWN
+              ? shell.stdin().piped(word, command)
+              : shell.reject(
+                  "only bash has <<<, and the real sh rejects the whole line; use echo and a pipe");
     };
   }
 

@@ -223,7 +223,7 @@ public final class ShellReader {
       in.skipBlanks();
       var parts = new ArrayList<>(in.word().parts());
       parts.add(new Word.Literal("\n", true));
-      all.add(new Redirection(false, Redirection.Kind.HERE_DOCUMENT, new Word(parts)));
+      all.add(new Redirection(false, Redirection.Kind.HERE_STRING, new Word(parts)));
       return true;
     } else if (in.accept("<<")) {
       all.add(new Redirection(false, Redirection.Kind.HERE_DOCUMENT, in.hereDocument()));

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.tool.Toolset;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,11 @@ public interface SystemView {
 
   default ImageFiles imageFiles() {
     return ImageFiles.NONE;
+  }
+
+  /** Returns why a real path may have had more at a time, because a program has not run. */
+  default Optional<Gap> gap(String path, long atNanos) {
+    return Optional.empty();
   }
 
   /** Returns whether an earlier process has removed a path. */

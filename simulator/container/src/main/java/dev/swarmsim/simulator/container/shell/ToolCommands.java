@@ -94,6 +94,9 @@ final class ToolCommands {
         shell.assuming().note("the response of " + tool.host());
         return ControlFlow.UNKNOWN;
       }
+      if (HttpReply.hasPlaceholder(step.stdout())) {
+        shell.omits(HttpReply.MADE_UP);
+      }
       shell.printError(step.stderr());
       shell.ended(step.status());
       try {

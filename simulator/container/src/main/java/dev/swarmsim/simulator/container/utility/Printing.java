@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.container.shell.ChargedText;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.Escapes;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import dev.swarmsim.simulator.wording.Gap;
 import java.io.ByteArrayOutputStream;
 import java.util.Base64;
 import java.util.List;
@@ -77,6 +78,9 @@ final class Printing {
     ChargedText text = call.newText();
     if (names.isEmpty()) {
       variables.forEach((name, value) -> text.line(name + "=" + value));
+      if (!call.knowsVariables()) {
+        call.omits(new Gap("the real image may set more variables", Gap.Effect.MAY_OMIT));
+      }
     }
     boolean all = variables.keySet().containsAll(names);
     ToolOptions.require(all || call.knowsVariables(), "a variable that the image may set");

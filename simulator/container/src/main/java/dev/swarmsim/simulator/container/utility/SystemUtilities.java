@@ -69,7 +69,7 @@ final class SystemUtilities {
   static int mount(ProgramCall call) {
     call.options("").operands(0, 0);
     ToolOptions.require(!call.isOnMachine(), "the table of a machine");
-    call.note("mount shows only volumes and binds, on a made-up device");
+    call.noteOmission("mount shows only volumes and binds, on a made-up device");
     return Printing.print(call, call.context().mounts().describe());
   }
 
@@ -83,7 +83,7 @@ final class SystemUtilities {
       throw new IllegalArgumentException(
           "the processes of this machine are not simulated; docker top shows those of a container");
     } else if (call.context().system().runsServer()) {
-      call.note("ps shows no process that the image's server has started");
+      call.noteOmission("ps shows no process that the image's server has started");
     }
     String own =
         String.join(" ", Stream.concat(Stream.of("ps"), call.arguments().stream()).toList());
@@ -125,7 +125,7 @@ final class SystemUtilities {
     }
     ToolOptions.require(!text.isEmpty(), "the interface " + form.group(2));
     if (form.group(2) == null) {
-      call.note("ip shows only IPv4, and no bridge, tunnel or gateway interface");
+      call.noteOmission("ip shows only IPv4, and no bridge, tunnel or gateway interface");
     }
     return Printing.print(call, text.toString());
   }

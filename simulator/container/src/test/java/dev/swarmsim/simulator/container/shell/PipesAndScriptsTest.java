@@ -22,7 +22,7 @@ class PipesAndScriptsTest {
   private static final ProcessContext CONTEXT =
       new ProcessContext(
           "h",
-          Map.of("PATH", "/app"),
+          Map.of("PATH", "/app:/usr/bin:/bin"),
           Map.of(
               "/app/entry.sh",
               "#!/bin/sh\necho $# $1\nexec \"$@\"\n",
@@ -140,7 +140,9 @@ class PipesAndScriptsTest {
   void buildAssumesThatUnsupportedCommandsSucceed() {
     Shell shell =
         Shell.evaluateAssuming(
-            ShellReader.read("apk add x && curl -s example.com | grep y && echo done"), CONTEXT);
+            ShellReader.read("apk add x && curl -s example.com | grep y && echo done"),
+            CONTEXT,
+            name -> false);
     assertEquals("done", output(shell));
     assertEquals(List.of("apk", "curl"), shell.assumed());
   }

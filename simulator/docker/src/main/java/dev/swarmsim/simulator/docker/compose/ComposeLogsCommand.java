@@ -35,6 +35,11 @@ final class ComposeLogsCommand extends ComposeCommand.OfProject {
     var filter = new LogFilter(tail, Optional.empty(), Optional.empty());
     List<Container> containers = project.containers(services);
     for (Container container : containers) {
+      project
+          .context()
+          .engine()
+          .gapOfLog(container.id())
+          .ifPresent(project.context().streams()::lacks);
       List<LogLine> log = project.context().engine().logs(container.id());
       log.stream()
           .skip(filter.firstIndex(log))

@@ -29,6 +29,7 @@ final class LogsCommand extends Subcommand {
     var engine = context.engine();
     LogFilter filter = options.filter(context, until);
     options.printMatching(context, engine.logs(id), "", filter);
+    engine.gapOfLog(id).ifPresent(context.streams()::lacks);
     if (!options.follow()) {
       return Futures.done();
     }

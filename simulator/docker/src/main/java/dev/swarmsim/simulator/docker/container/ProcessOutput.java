@@ -31,7 +31,9 @@ final class ProcessOutput implements ExecReader {
 
   @Override
   public void lacked(Gap gap) {
-    context.printError("swarmsim: " + gap.sentence());
+    if (gap.stops()) {
+      context.printError("swarmsim: " + gap.sentence());
+    }
     context.streams().lacks(gap);
   }
 

@@ -58,6 +58,7 @@ final class ServiceLogsCommand extends Subcommand {
           LogFilter.requireSwarmTail(options.filter(context, "").tail());
           for (Task task : found.tasks()) {
             options.print(context, context.engine().taskLogs(task), prefix(task, found));
+            context.engine().gapOfTaskLog(task).ifPresent(context.streams()::lacks);
           }
           return options.follow() ? follow(context, found) : Futures.done();
         });

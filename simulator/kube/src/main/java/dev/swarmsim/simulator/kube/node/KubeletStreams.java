@@ -272,6 +272,7 @@ final class KubeletStreams {
         }
       }
       if (first || !text.isEmpty()) {
+        docker.flatMap(one -> one.gapOfLog(containerId)).ifPresent(this::lacked);
         printed(text.toString(), false);
       }
       if (options.flag("follow")
@@ -296,7 +297,10 @@ final class KubeletStreams {
     public void printed(String text, boolean error) {
       process.run(() -> {
         if (sessions.containsKey(key())) {
-          port.send(server, new KubeMessage.StreamOutput(request.id(), error ? 2 : 1, text));
+          port.send(
+              server,
+              new KubeMessage.StreamOutput(
+                  request.id(), error ? 2 : 1, text, gap.filter(found -> !found.stops())));
         }
       });
     }
@@ -308,7 +312,7 @@ final class KubeletStreams {
 
     @Override
     public void lacked(Gap gap) {
-      this.gap = Optional.of(gap);
+      this.gap = gap.after(this.gap);
     }
 
     @Override

@@ -125,6 +125,7 @@ public final class StreamProxy {
       port.send(from, new KubeMessage.CloseStream(output.id()));
     } else if (handle.passes()) {
       handle.open = true;
+      output.omission().ifPresent(handle.reader::lacked);
       handle.reader.output(output.channel(), output.text());
     }
   }

@@ -92,7 +92,8 @@ public sealed interface KubeMessage {
   record Ping(List<Long> watches) implements ToServer {}
 
   /** Output of a {@link OpenStream}; channel 1 is standard output, and 2 standard error. */
-  record StreamOutput(long id, int channel, String text) implements ToServer {}
+  record StreamOutput(long id, int channel, String text, Optional<Gap> omission)
+      implements ToServer {}
 
   /**
    * The end of a stream, with the exit code of a command or an error.

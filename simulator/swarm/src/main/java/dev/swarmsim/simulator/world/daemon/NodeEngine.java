@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.host.HostContainer;
 import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.local.EngineHost;
 import dev.swarmsim.simulator.local.LocalEngine;
+import dev.swarmsim.simulator.wording.Gap;
 import dev.swarmsim.simulator.world.manager.Manager;
 import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Machine;
@@ -181,6 +182,20 @@ final class NodeEngine extends LocalEngine {
 
   private static List<LogLine> logs(Machine machine, String containerId) {
     return machine.containers().withId(containerId).map(HostContainer::logs).orElse(List.of());
+  }
+
+  @Override
+  public Optional<Gap> gapOfTaskLog(Task task) {
+    return daemon.world().machines().all().stream()
+        .flatMap(machine ->
+            machine
+                .containers()
+                .tasks()
+                .of(task.getId())
+                .flatMap(container -> machine.containers().withId(container.id()))
+                .stream())
+        .findFirst()
+        .flatMap(one -> one.lifecycle().gapOfLog());
   }
 
   @Override

@@ -1,0 +1,133 @@
+package dev.swarmsim.simulator.container;
+
+import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.container.files.ImageFiles;
+import dev.swarmsim.simulator.container.files.MountTable;
+import dev.swarmsim.simulator.container.files.UnixPaths;
+import dev.swarmsim.simulator.container.shell.Shell;
+import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.wording.Gap;
+import java.util.Optional;
+
+/**
+ * What the programs of one container have left undone, because they are not simulated.
+ *
+ * <p>A user who waits for a command is told when it stops. Nobody watches a detached one, so its
+ * gap is kept here, and in the volumes that it can write. Whoever reads the log or the files gets
+ * it.
+ */
+final class UndoneWork {
+  private final Processes processes;
+  private final ContainerHost host;
+  private final Behaviour behaviour;
+
+  /** The gravest gap of the detached execs, and of the earlier runs of the main process. */
+  private Optional<Gap> past = Optional.empty();
+
+  UndoneWork(Processes processes, ContainerHost host, Behaviour behaviour) {
+    this.processes = processes;
+    this.host = host;
+    this.behaviour = behaviour;
+  }
+
+  /**
+   * Returns the gap of the log. Nothing in a server's log is the user's own, so any text may lack.
+   */
+  Optional<Gap> ofLog() {
+    if (!behaviour.logs().isEmpty() || processes.container().startedAtNanos() == 0) {
+      return Optional.empty();
+    }
+    Optional<Shell> main = processes.main();
+    return ofMain(main)
+        .map(gap -> isServer(main) ? new Gap(gap.sentence(), Gap.Effect.SKIPS) : gap);
+  }
+
+  /** Returns the gap of the files that are in no volume. */
+  Optional<Gap> ofOwnFiles() {
+    // A well-known server keeps its data in the directories that are not listed as complete.
+    return processes.program().runsWellKnownDefault()
+        ? past
+        : ofMain(processes.main()).flatMap(gap -> gap.after(past)).or(() -> past);
+  }
+
+  /** A scenario that gives the exits of a container has said what its program does. */
+  private Optional<Gap> ofMain(Optional<Shell> main) {
+    if (!behaviour.exits().isEmpty()) {
+      return Optional.empty();
+    } else if (isServer(main)) {
+      return new Gap(
+              "the server of %s is not simulated, and the real one may print and write more"
+                  .formatted(processes.container().name()),
+              Gap.Effect.MAY_OMIT)
+          .after(main.flatMap(Shell::omission));
+    }
+    return main.flatMap(Shell::undone).map(this::skipped).or(() -> main.flatMap(Shell::omission));
+  }
+
+  private static boolean isServer(Optional<Shell> main) {
+    return main.map(Shell::serves).orElse(true);
+  }
+
+  private Gap skipped(String why) {
+    return new Gap(
+        "a command in %s has not run in full: %s".formatted(processes.container().name(), why),
+        Gap.Effect.SKIPS);
+  }
+
+  /** Marks the volumes after a step of the main process, unless a user has seen it stop. */
+  void mainStepped(Optional<Shell> main, boolean watched) {
+    if (!watched || main.flatMap(Shell::gap).isEmpty()) {
+      ofMain(main).ifPresent(this::markVolumes);
+    }
+  }
+
+  /** Keeps the gap of a main process that has ended, since its files outlast a restart. */
+  void mainEnded() {
+    past = ofOwnFiles();
+  }
+
+  void detachedStopped(Gap gap) {
+    past = skipped(gap.sentence()).after(past);
+    markVolumes(past.orElseThrow());
+  }
+
+  private void markVolumes(Gap gap) {
+    ImageProgram program = processes.program();
+    MountTable mounts = ProcessContexts.mounts(processes.container());
+    for (String target : mounts.sharedTargets()) {
+      boolean written =
+          !mounts.isReadOnly(target)
+              && (gap.isAtLeast(Gap.Effect.SKIPS)
+                  || !program.runsWellKnownDefault()
+                  || program.keepsDataIn(target));
+      mounts
+          .toHost(target)
+          .filter(source -> written && !ProgramRules.isOfTheMachine(source))
+          .ifPresent(source -> host.files().mark(source, gap, host.nowNanos()));
+    }
+  }
+
+  /** Marks the files that Docker copies from the image into a new volume, or a database writes. */
+  void markFilesOfImage(MountTable mounts) {
+    ImageProgram program = processes.program();
+    ImageFiles listed = new ContainerSystem(processes, 0, true).imageFiles();
+    for (String target : mounts.sharedTargets()) {
+      String source = mounts.toHost(target).orElseThrow();
+      if (program.keepsDataIn(target)
+          ? program.runsWellKnownServer()
+          : mounts.copiesImage(target) && host.files().isEmpty(source)) {
+        String sentence =
+            "the real %s has files of %s, which are not simulated"
+                .formatted(
+                    mounts.startsEmpty(target) ? "volume" : "directory", program.repository());
+        for (String path : listed.paths(FileTrees.asDirectory(target))) {
+          String file = mounts.toHost(UnixPaths.resolve("/", path)).orElse(source);
+          if (file.startsWith(source + "/")) {
+            host.files().mark(source, new Gap(sentence, Gap.Effect.OMITS), host.nowNanos());
+            host.files().mark(file, new Gap(sentence, Gap.Effect.SKIPS), host.nowNanos());
+          }
+        }
+      }
+    }
+  }
+}
