@@ -36,7 +36,7 @@ services:
     restart: on-failure:3
     depends_on: [api]
     ports: ["8080:80", "127.0.0.1:8443:443", {target: 53, published: "5353", protocol: udp}]
-    expose: [9000]
+    expose: [9000, 9001]
     volumes: [./conf:/etc/nginx/conf.d:ro, /cache]
     labels: [tier=front]
     networks: [front]

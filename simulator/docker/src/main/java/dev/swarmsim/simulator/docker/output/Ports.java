@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.simulator.engine.Container;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 
@@ -85,19 +86,40 @@ public final class Ports {
     return String.join(",", ports);
   }
 
-  /** Returns a container's exposed ports, then those on its host. */
+  /** A container's port. One that is only exposed has no address, and its own number twice. */
+  private record Mapping(String address, int published, int target, String protocol) {
+    Mapping plus(int step) {
+      return new Mapping(address, published + step, target + step, protocol);
+    }
+  }
+
+  /**
+   * Returns a container's exposed ports, then those on its host. As in docker's {@code
+   * DisplayablePorts}, neighbours are joined unless the host's port has another number.
+   */
   public static String ofContainer(Container container, List<PortConfig> unpublished) {
-    List<String> ports = new ArrayList<>();
-    unpublished.forEach(port -> ports.add(port.getTargetPort() + "/" + protocol(port)));
+    var all = new LinkedHashSet<Mapping>();
+    unpublished.forEach(port ->
+        all.add(new Mapping("", port.getTargetPort(), port.getTargetPort(), protocol(port))));
     for (PortConfig port : container.hostPorts().stream().sorted(ORDER).toList()) {
-      String text =
-          String.format(
-              Locale.ROOT,
-              "%d->%d/%s",
-              port.getPublishedPort(),
-              port.getTargetPort(),
-              protocol(port));
-      Container.addressesOf(port).forEach(address -> ports.add(address + ":" + text));
+      for (String address : Container.addressesOf(port)) {
+        all.add(
+            new Mapping(address, port.getPublishedPort(), port.getTargetPort(), protocol(port)));
+      }
+    }
+    List<String> ports = new ArrayList<>();
+    for (Mapping first : all) {
+      boolean joins = first.published() == first.target();
+      if (joins && all.contains(first.plus(-1))) {
+        continue;
+      }
+      Mapping last = first;
+      while (joins && all.contains(last.plus(1))) {
+        last = last.plus(1);
+      }
+      String host = first.address() + ":" + range(first.published(), last.published()) + "->";
+      String own = range(first.target(), last.target()) + "/" + first.protocol();
+      ports.add(first.address().isEmpty() ? own : host + own);
     }
     return String.join(", ", ports);
   }
