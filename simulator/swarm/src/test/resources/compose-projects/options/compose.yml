@@ -1,6 +1,7 @@
 services:
   plain:
     image: nginx
+    platform: linux/amd64
     network_mode: host
     healthcheck: {disable: true}
   tuned:
@@ -12,7 +13,7 @@ services:
     tty: true
     stdin_open: true
     read_only: true
-    cap_add: [NET_ADMIN]
+    cap_add: [SYS_TIME, net_admin, CAP_SYS_NICE]
     extra_hosts: ["printer:10.1.1.1", "host.docker.internal:host-gateway"]
     mem_limit: 32m
     stop_signal: SIGINT
@@ -25,6 +26,7 @@ services:
     networks:
       fixed: {ipv4_address: 10.77.0.9}
   custom:
+    platform: linux/amd64
     build: {dockerfile: Other.dockerfile, target: first}
     command: [sleep, "1000"]
     init: true

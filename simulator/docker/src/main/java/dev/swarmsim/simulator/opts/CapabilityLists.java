@@ -49,7 +49,8 @@ public record CapabilityLists(List<String> add, List<String> drop) {
         : names.stream().filter(name -> !name.equals(RESET)).toList();
   }
 
-  private static SortedSet<String> names(Collection<String> words) {
+  /** Returns the distinct capabilities, in upper case and with the prefix {@code CAP_}. */
+  public static SortedSet<String> names(Collection<String> words) {
     var names = new TreeSet<String>();
     for (String word : words) {
       String name = word.strip().toUpperCase(Locale.ROOT);

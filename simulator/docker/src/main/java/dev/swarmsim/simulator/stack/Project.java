@@ -17,6 +17,7 @@ public record Project(String name, Map<String, Service> services, Map<String, St
   /**
    * A service.
    *
+   * @param platform such as {@code linux/amd64}; empty for that of the machine
    * @param dependencies the condition for each service that it depends on
    * @param build the arguments of {@code docker build}; empty if it has no build context
    * @param create the arguments of {@code docker create}
@@ -25,6 +26,7 @@ public record Project(String name, Map<String, Service> services, Map<String, St
   public record Service(
       String name,
       String image,
+      String platform,
       String containerName,
       int replicas,
       Map<String, String> dependencies,

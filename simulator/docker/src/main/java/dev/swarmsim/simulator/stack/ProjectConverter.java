@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.stack;
 
 import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.opts.CapabilityLists;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import dev.swarmsim.simulator.stack.ComposeValue.Scalar;
 import dev.swarmsim.simulator.stack.ComposeValue.Sequence;
@@ -87,6 +88,11 @@ record ProjectConverter(ProjectLoader loader, String project, String directory, 
     service
         .duration("stop_grace_period")
         .ifPresent(nanos -> flags.add("--stop-timeout=" + nanos / 1_000_000_000));
+    // The real client normalizes and sorts the capabilities.
+    for (String kind : List.of("add", "drop")) {
+      CapabilityLists.names(service.texts("cap_" + kind))
+          .forEach(capability -> flags.add("--cap-" + kind + "=" + capability));
+    }
     service.items("ports").forEach(port -> flags.add("--publish=" + port(port)));
     flags.addAll(mounts(name, service, resources));
     var endpoints = new LinkedHashMap<String, Mapping>();
@@ -106,6 +112,7 @@ record ProjectConverter(ProjectLoader loader, String project, String directory, 
     return new Project.Service(
         name,
         image,
+        service.text("platform"),
         service.text("container_name"),
         (int) replicas,
         conditions,

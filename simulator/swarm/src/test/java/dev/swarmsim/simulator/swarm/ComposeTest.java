@@ -212,6 +212,7 @@ class ComposeTest {
           up -d            | deploy: {mode: global}    | 125 | the key services.web.deploy.mode
           up -d            | ports: !reset []          | 125 | the tag !reset
           up -d            | build: https://a.test/b   | 125 | the build context https://a.test/b
+          up -d            | platform: linux/arm64     | 125 | the platform linux/arm64
           up -d            | scale: 1001               | 125 | more than 1000 replicas
           launch           | restart: always           | 1   | unknown docker command: "compose launch"
           up -d            | user: "${A"               | 1   | invalid interpolation format

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.stack.ComposeOptions;
+import dev.swarmsim.simulator.dockerd.SystemBackend;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.VolumeInfo;
@@ -43,7 +44,14 @@ record ProjectContext(
         new ProjectLoader(
             context.files()::read, directory, variables, text -> ComposeOptions.log(context, text));
     try {
-      return new ProjectContext(context, docker, loader.load(files, name));
+      Project model = loader.load(files, name);
+      String own = "linux/" + SystemBackend.architecture(context.engine().info());
+      for (Service service : model.services().values()) {
+        if (!service.platform().isEmpty() && !service.platform().equals(own)) {
+          throw notSimulated("the platform " + service.platform() + " on a machine with " + own);
+        }
+      }
+      return new ProjectContext(context, docker, model);
     } catch (ComposeException | IllegalArgumentException invalid) {
       throw DockerException.refusal(invalid.getMessage());
     } catch (UnsupportedOperationException lacking) {
