@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Main code decides on values, and not on the wording of swarmsim's own messages. */
 class TextDecisionsTest {
   /** The rows of {@code own.txt}. Lower it when you remove one, and never raise it. */
-  private static final int OWN_ROWS = 26;
+  private static final int OWN_ROWS = 24;
 
   private static final int ROW_CHARACTERS = 60;
   private static final String LITERAL = "\"((?:[^\"\\\\\n]|\\\\.)*+)\"";

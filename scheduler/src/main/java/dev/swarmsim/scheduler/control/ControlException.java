@@ -7,11 +7,19 @@ import dev.swarmsim.scheduler.store.StoreException;
 final class ControlException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final ControlError.Code code;
+  private final ControlError error;
 
   ControlException(ControlError.Code code, String message) {
-    super(message, null, true, false);
-    this.code = code;
+    this(ControlError.newBuilder().setCode(code).setMessage(message).build());
+  }
+
+  private ControlException(ControlError error) {
+    super(error.getMessage(), null, true, false);
+    this.error = error;
+  }
+
+  static ControlException notSimulated(String message) {
+    return new ControlException(invalid(message).error.toBuilder().setNotSimulated(true).build());
   }
 
   static ControlException invalid(String message) {
@@ -39,6 +47,6 @@ final class ControlException extends RuntimeException {
   }
 
   ControlError toError() {
-    return ControlError.newBuilder().setCode(code).setMessage(getMessage()).build();
+    return error;
   }
 }

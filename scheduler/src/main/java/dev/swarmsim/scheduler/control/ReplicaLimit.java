@@ -19,7 +19,7 @@ final class ReplicaLimit {
   static void check(StoreView view, ServiceSpec spec, String id) {
     long elsewhere = view.replicas() - Replicas.of(view.get(ObjectKind.SERVICE, id));
     if (Replicas.of(spec) > Math.max(0, MAX_REPLICAS - elsewhere)) {
-      throw ControlException.invalid(
+      throw ControlException.notSimulated(
           String.format(
               Locale.ROOT,
               "swarmsim simulates at most %,d replicas in a swarm; %s requests %,d and the other"

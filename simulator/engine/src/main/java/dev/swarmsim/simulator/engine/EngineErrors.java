@@ -366,8 +366,7 @@ public final class EngineErrors {
   public static EngineException control(ControlError error) {
     int status = status(error.getCode());
     String text = "rpc error: code = " + words(error.getCode()) + " desc = " + error.getMessage();
-    if (error.getMessage().startsWith("swarmsim simulates at most")) {
-      // Like gRPC's, the error has only a code and a text.
+    if (error.getNotSimulated()) {
       return EngineException.notSimulated(status, text);
     }
     return status == BAD_REQUEST

@@ -60,6 +60,11 @@ public interface CommandConsole {
   /** Reports that the command needs something that is not simulated, which ends the whole line. */
   default void lacks(Gap gap) {}
 
+  /** Returns the command's first gap, which may be a path that it has tried to read or write. */
+  default Optional<Gap> gap() {
+    return Optional.empty();
+  }
+
   /** Reports the name of a container or system object that the command has failed to find. */
   default void missed(String name) {}
 

@@ -301,6 +301,7 @@ docker info --format '{{.Swarm.LocalNodeState}}'\
     "jq ., 127, jq: command not found",
     "paste -s, 127, it is not simulated",
     "docker compose watch, 125, does not simulate",
+    "docker service create -d --replicas 250001 nginx, 125, simulates at most",
     "docker --tlsverify -H m2 node ls, 125, does not simulate",
     "docker run alpine sh -c 'df 2> /dev/null; true', 125, may have the program df",
     "grep -q 10 /var/lib/docker/swarm/state.json, 125, is not simulated",

@@ -259,6 +259,11 @@ final class ClientProgram implements CommandConsole {
   }
 
   @Override
+  public Optional<Gap> gap() {
+    return gap;
+  }
+
+  @Override
   public boolean canEnter() {
     return call.endsTypedLine() && !call.hasInput() && !call.isRedirected();
   }

@@ -6,8 +6,10 @@ import dev.swarmsim.simulator.kube.etcd.EtcdFiles;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.kubeadm.KubeadmFiles;
+import dev.swarmsim.simulator.machine.CommandConsole;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.wording.Gap;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
@@ -70,15 +72,13 @@ final class SnapshotCommands {
               console -> console.write(path, content),
               () -> files.write(run.hostPath(path), content));
     } catch (UncheckedIOException failed) {
-      boolean unsimulated = failed.getMessage().contains("not simulated");
-      String cause =
-          unsimulated
-              ? "swarmsim does not have this directory"
-              : failed.getMessage().replaceFirst(".*?: ", "").toLowerCase(Locale.ROOT);
+      Optional<Gap> gap = run.site().console().flatMap(CommandConsole::gap);
+      if (gap.isPresent()) {
+        throw ToolException.lacking(gap.get().sentence());
+      }
+      String cause = failed.getMessage().replaceFirst(".*?: ", "").toLowerCase(Locale.ROOT);
       throw new ToolException(
-          "could not open %1$s.part (open %1$s.part: %2$s)".formatted(path, cause),
-          INTERRUPTED,
-          unsimulated ? ToolException.Kind.GAP : ToolException.Kind.FAILURE);
+          "could not open %1$s.part (open %1$s.part: %2$s)".formatted(path, cause), INTERRUPTED);
     }
   }
 

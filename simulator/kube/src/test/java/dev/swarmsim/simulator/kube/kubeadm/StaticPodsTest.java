@@ -306,6 +306,7 @@ class StaticPodsTest {
     "kubectl -n kube-system get pods -l k8s-app=kube-dns, creates kube-dns",
     "docker logs $(crictl ps -q --name kube-apiserver), use crictl",
     "docker inspect $(crictl ps -q --name etcd | cut -c1-13), use crictl",
+    "etcdctl $TLS snapshot save /usr/a.db, /usr/a.db is not simulated",
     "ssh n1 etcd --name m1 --listen-peer-urls http://n1:2380, write https://"
   })
   void lineEndsAtWhatOnlyARealClusterHas(String command, String advice) throws ScenarioException {
