@@ -47,6 +47,12 @@ class ClientGapsTest {
           etcdctl get --count-only /                              | the flag --count-only
           etcdctl put --prev-kv a b                               | etcdctl put
           etcdctl mem list                                        | etcdctl mem list
+          crictl --debug ps                                       | the option --debug
+          crictl ps -av                                           | the option -v
+          crictl ps -id a                                         | the option -i
+          crictl logs --tail -1 --previous a                      | the option --previous
+          journalctl -xb                                          | the option -b
+          journalctl --unt=today                                  | the option --unt
           etcdutl snapshot restore --wal-dir w a.db               | the flag --wal-dir
           etcd --snapshot-count 5                                 | the flag --snapshot-count
           kubeadm reset phase remove-etcd-member                  | kubeadm reset phase
@@ -78,6 +84,16 @@ class ClientGapsTest {
           """
           etcdctl bogus                       | 1   | Error: unknown command "bogus" for "etcdctl"
           etcdctl member bogus                | 0   | unknown command "bogus"
+          etcdctl --frob                      | 1   | Error: unknown flag: --frob
+          etcdctl member bogus --frob         | 1   | Error: unknown flag: --frob
+          etcdctl snapshot --limit=1          | 1   | Error: unknown flag: --limit
+          etcdctl endpoint --cluster --hex    | 0   | unknown command
+          etcdutl -Z                          | 1   | Error: unknown shorthand flag: 'Z' in -Z
+          crictl --frob ps                    | 1   | FATA[0000] flag provided but not defined: -frob
+          crictl ps --name a -aZ              | 1   | FATA[0000] flag provided but not defined: -aZ
+          crictl logs -frob a                 | 1   | FATA[0000] flag provided but not defined: -frob
+          journalctl -u kubelet --frob=1      | 1   | journalctl: unrecognized option '--frob=1'
+          journalctl -xY                      | 1   | journalctl: invalid option -- 'Y'
           etcdctl member list -Z              | 1   | Error: unknown shorthand flag: 'Z' in -Z
           etcdctl member list -w yaml         | 4   | Error: unsupported output format
           etcdutl snapshot status --cert=a b  | 1   | Error: unknown flag: --cert

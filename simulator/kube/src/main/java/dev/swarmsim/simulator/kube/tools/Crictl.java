@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -27,6 +28,10 @@ record Crictl(ProgramCall call, KubeNode node) {
   private static final String GLOBAL = "r,runtime-endpoint= i,image-endpoint= t,timeout=";
 
   CompletableFuture<Integer> run() {
+    Optional<String> invented = RealTools.inventedOfCrictl("crictl", call.arguments());
+    if (invented.isPresent()) {
+      return CompletableFuture.completedFuture(undefined(invented.get()));
+    }
     List<String> words = ToolOptions.beforeCommand(call.arguments(), GLOBAL).operands();
     String command = words.isEmpty() ? "" : words.getFirst();
     List<String> rest = words.subList(Math.min(1, words.size()), words.size());
@@ -41,6 +46,10 @@ record Crictl(ProgramCall call, KubeNode node) {
               throw new IllegalArgumentException(
                   "only its commands ps, pods, logs, stop and rm are simulated");
         };
+    invented = RealTools.inventedOfCrictl("crictl " + command, rest);
+    if (invented.isPresent()) {
+      return CompletableFuture.completedFuture(undefined(invented.get()));
+    }
     return call.turn()
         .thenApply(due ->
             node.engine().isPresent()
@@ -50,6 +59,13 @@ record Crictl(ProgramCall call, KubeNode node) {
                         + " connection error: desc = \"transport: Error while dialing: dial"
                         + " unix /run/containerd/containerd.sock: connect: connection"
                         + " refused\""));
+  }
+
+  /** The real program prints its help between the two lines. */
+  private int undefined(String flag) {
+    String error = "flag provided but not defined: -" + flag;
+    call.print("Incorrect Usage: " + error + "\n\n");
+    return fatal(error);
   }
 
   private int fatal(String error) {

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.kube.tools;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeadmNode;
 import dev.swarmsim.simulator.kube.kubeadm.KubeadmFiles;
@@ -21,6 +22,8 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
   private static final Pattern AGO =
       Pattern.compile("-?([0-9]{1,5}) ?(s|sec|seconds?|m|min|minutes?|h|hr|hours?)(?: ago)?");
 
+  private static final String JOURNAL_OPTIONS =
+      "u,unit= n,lines= f,follow S,since= r,reverse no-pager e,pager-end x,catalog l,full";
   private static final int KUBELET_PID = 700;
   private static final int FOLLOWED_LINES = 10;
 
@@ -36,10 +39,21 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
   }
 
   CompletableFuture<Integer> journal() {
-    var options =
-        new ToolOptions(
-            call.arguments(),
-            "u,unit= n,lines= f,follow S,since= r,reverse no-pager e,pager-end x,catalog l,full");
+    ToolOptions options;
+    try {
+      options = new ToolOptions(call.arguments(), JOURNAL_OPTIONS);
+    } catch (UnsupportedArgumentsException unsupported) {
+      String invented =
+          unsupported
+              .option()
+              .filter(option -> !RealTools.isOfJournalctl(option.split("=", 2)[0]))
+              .orElseThrow(() -> unsupported);
+      call.printError(
+          invented.startsWith("--")
+              ? "journalctl: unrecognized option '" + invented + "'\n"
+              : "journalctl: invalid option -- '" + invented.substring(1) + "'\n");
+      return CompletableFuture.completedFuture(1);
+    }
     options.operands(0, 0);
     for (String unit : options.all("u")) {
       ToolOptions.require(unit.matches("kubelet(\\.service)?"), "the log of the unit " + unit);

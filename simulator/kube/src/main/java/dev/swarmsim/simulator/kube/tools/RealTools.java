@@ -5,14 +5,16 @@ import dev.swarmsim.simulator.wording.NameTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What etcd 3.6.5 and kubeadm 1.34 have beyond the table of {@link ToolCommand}. It tells a gap
- * from a typo.
+ * What etcd 3.6.5 and kubeadm 1.34 have beyond the table of {@link ToolCommand}, and the flags of
+ * crictl and journalctl. It tells a gap from a typo.
  */
 final class RealTools {
   private static final NameTable COMMANDS = new NameTable(RealTools.class, "real-commands.txt");
   private static final NameTable FLAGS = new NameTable(RealTools.class, "real-flags.txt");
+  private static final NameTable NODE_FLAGS = new NameTable(RealTools.class, "node-flags.txt");
 
   private RealTools() {}
 
@@ -35,6 +37,34 @@ final class RealTools {
       flags.addAll(PlaneProgram.ETCD.flags());
     }
     return flags.contains(flag) || flags.contains(flag + "=");
+  }
+
+  /** Returns whether journalctl has an option. A long one may be abbreviated. */
+  static boolean isOfJournalctl(String option) {
+    return NODE_FLAGS.get("journalctl").stream().anyMatch(real -> real.startsWith(option));
+  }
+
+  /**
+   * Returns the first flag that crictl or one of its commands does not have. As in Go's package
+   * {@code flag}, one dash is as good as two, and the flags end at the first operand.
+   */
+  static Optional<String> inventedOfCrictl(String command, List<String> words) {
+    List<String> real = NODE_FLAGS.get(command);
+    for (int at = 0; at < words.size() && words.get(at).matches("--?\\w.*"); at++) {
+      String word = words.get(at);
+      String name = word.replaceAll("^--?|=.*", "");
+      boolean isCombined =
+          !command.equals("crictl")
+              && word.matches("-\\w+")
+              && Stream.of(name.split(""))
+                  .allMatch(letter -> real.contains(letter) || real.contains(letter + "="));
+      if (real.contains(name + "=")) {
+        at += word.contains("=") ? 0 : 1;
+      } else if (!real.contains(name) && !isCombined) {
+        return Optional.of(name);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns whether a flag is known to take no value. */

@@ -118,7 +118,7 @@ public record ToolClient(String name, KubeSoftware cluster)
             prefix()
                 + "conflicting environment variable \"%s\" is shadowed by corresponding command-line flag (either unset environment variable or disable flag)"
                     .formatted(variable.getKey()));
-      } else if (line.command().hasSwitch(flag) || line.command().takesValue(flag)) {
+      } else if (line.command().hasFlag(flag)) {
         text += " " + DockerCommandLine.quote("--" + flag + "=" + variable.getValue());
       } else if (!flag.matches("endpoints|cacert|cert|key")) {
         notes.add("the variable " + variable.getKey() + " has no effect here");

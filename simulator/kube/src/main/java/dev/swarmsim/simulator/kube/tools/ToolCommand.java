@@ -130,6 +130,10 @@ record ToolCommand(
     return words(name);
   }
 
+  boolean hasFlag(String flag) {
+    return hasSwitch(flag) || takesValue(flag);
+  }
+
   /** Returns whether it has a flag of this name that takes no value. */
   boolean hasSwitch(String flag) {
     return has(flag);

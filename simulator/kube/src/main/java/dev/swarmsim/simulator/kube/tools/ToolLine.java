@@ -38,7 +38,9 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
         return new ToolLine(
             ToolCommand.help(meant.isEmpty() ? commands : meant), List.of(), new TreeMap<>());
       } else if (word.length() > 1 && word.startsWith("-")) {
-        if (words.size() > 1 && commands.stream().noneMatch(one -> fits(one.nameWords(), words))) {
+        // A group of etcd's tools reads flags even after an unknown command.
+        List<String> name = program.equals("kubeadm") ? words : words.stream().limit(2).toList();
+        if (commands.stream().noneMatch(one -> fits(one.nameWords(), name))) {
           // The missing command is the cause, and not its flag.
           break;
         }
@@ -47,9 +49,9 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
         words.add(word);
       }
     }
-    ToolCommand command = find(commands, words);
+    ToolCommand command = find(commands, words, spellings);
     for (String flag : flags.keySet()) {
-      if (!command.hasSwitch(flag) && !command.takesValue(flag)) {
+      if (!command.hasFlag(flag)) {
         throw unknownFlag(flag, spellings.get(flag), command);
       }
     }
@@ -148,7 +150,8 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
         .orElse("");
   }
 
-  private static ToolCommand find(List<ToolCommand> commands, List<String> words) {
+  private static ToolCommand find(
+      List<ToolCommand> commands, List<String> words, Map<String, String> spellings) {
     Optional<String> real = RealTools.command(words);
     if (real.isPresent()) {
       throw unsimulated(real.get());
@@ -173,10 +176,18 @@ record ToolLine(ToolCommand command, List<String> operands, SortedMap<String, St
         hint(
             String.join(" ", words.subList(0, Math.min(3, words.size()))),
             commands.stream().map(ToolCommand::name).toList());
-    // Within a group, etcd's tools print its help and succeed.
+    // Within a group, etcd's tools print its help and succeed, if all its commands have the flags.
+    boolean printsHelp = ofEtcd && (valid > 1 || word.isEmpty());
+    for (ToolCommand command : commands) {
+      for (String flag : spellings.keySet()) {
+        boolean invented = !command.hasFlag(flag) && !RealTools.hasFlag(command, flag);
+        if (printsHelp && invented && command.name().startsWith(group + " ")) {
+          throw unknownFlag(flag, spellings.get(flag), command);
+        }
+      }
+    }
     throw new ToolException(
-        "unknown command \"%s\" for \"%s\"%s".formatted(word, group, hint),
-        ofEtcd && (valid > 1 || word.isEmpty()) ? 0 : 1);
+        "unknown command \"%s\" for \"%s\"%s".formatted(word, group, hint), printsHelp ? 0 : 1);
   }
 
   private static boolean beginsAny(List<ToolCommand> commands, String start) {
