@@ -28,6 +28,10 @@ public record Gap(String sentence, Effect effect) {
     this(sentence, Effect.STOPS);
   }
 
+  public Gap with(Effect other) {
+    return new Gap(sentence, other);
+  }
+
   public boolean stops() {
     return effect == Effect.STOPS;
   }

@@ -97,6 +97,12 @@ final class ContainerSystem implements SystemView {
     Optional<String> onHost = mounts.toHost(path);
     if (onHost.isPresent()) {
       return container.hostFiles().gap(onHost.get(), atNanos);
+    } else if (container.program().hasAssumedLayers()
+        && "".equals(container.program().image().files().get(path))) {
+      return Optional.of(
+          new Gap(
+              path + " may be the output of a program that the build has not run",
+              Gap.Effect.SKIPS));
     } else if (isMain
         || mounts.isReadOnly(path)
         || path.startsWith("/run/secrets")
@@ -106,7 +112,11 @@ final class ContainerSystem implements SystemView {
       ofOwnFilesNanos = container.ageNanos();
       ofOwnFiles = container.undone().ofOwnFiles();
     }
-    return ofOwnFiles;
+    return container
+        .undone()
+        .ofFile(path)
+        .flatMap(own -> own.after(ofOwnFiles))
+        .or(() -> ofOwnFiles);
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,6 +92,11 @@ public final class EnteredContainer implements FileStore {
   public void apply(FileChange change) {
     files().apply(change);
     processes.filesChanged(List.of(change));
+  }
+
+  @Override
+  public void mark(String path, Gap gap) {
+    processes.undone().markFile(path, gap);
   }
 
   @Override

@@ -153,6 +153,7 @@ public final class ExecProcess implements ProcessStdin {
     written += changes.size();
     if (!changes.isEmpty()) {
       processes.filesChanged(this, changes);
+      processes.undone().wrote(shell, changes);
     }
     if (shell.ended()) {
       shell.gap().or(shell::omission).ifPresent(reader::lacked);

@@ -211,6 +211,7 @@ public final class ImageProgram {
     return !origin.ports().isEmpty()
         && keepsEntrypoint(origin)
         && (arguments.isEmpty()
+            || ForeignPrograms.isBare(image)
             || arguments.getFirst().startsWith("-")
             || origin.process().getArgsList().indexOf(arguments.getFirst()) == 0);
   }

@@ -107,7 +107,7 @@ final class ProgramRules {
       return !KERNEL.matcher(path).matches();
     }
     String directory = FileTrees.resolve("/", program.publicDirectory());
-    return path.startsWith("/run/secrets/")
+    return UnixPaths.isIn(path, "/run/secrets")
         || !(program.hasUnknownBase()
             || program.hasAssumedLayers()
             || OF_AN_IMAGE.matcher(path).matches()

@@ -81,6 +81,7 @@ final class SteppedProcess {
     List<FileChange> changes = shell.changesAfter(written);
     written += changes.size();
     changes.forEach(this::write);
+    processes.undone().wrote(shell, changes);
     if (shell.wakesNanos() != Long.MAX_VALUE) {
       long sleepNanos = shell.wakesNanos() - processes.ageNanos();
       if (sleepNanos > longestSleepNanos) {

@@ -1,13 +1,17 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.wording.Gap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What the programs of one container have left undone, because they are not simulated.
@@ -24,6 +28,8 @@ final class UndoneWork {
   /** The gravest gap of the detached execs, and of the earlier runs of the main process. */
   private Optional<Gap> past = Optional.empty();
 
+  private final Map<String, Gap> ofFiles = new TreeMap<>();
+
   UndoneWork(Processes processes, ContainerHost host, Behaviour behaviour) {
     this.processes = processes;
     this.host = host;
@@ -39,7 +45,12 @@ final class UndoneWork {
     }
     Optional<Shell> main = processes.main();
     return ofMain(main)
-        .map(gap -> isServer(main) ? new Gap(gap.sentence(), Gap.Effect.SKIPS) : gap);
+        .map(gap -> gap.with(Gap.Effect.SKIPS))
+        .or(() -> main.flatMap(Shell::omission))
+        .or(() ->
+            Optional.of(
+                    new Gap("only the first lines of hello-world are simulated", Gap.Effect.OMITS))
+                .filter(any -> processes.program().repository().equals("hello-world")));
   }
 
   /** Returns the gap of the files that are in no volume. */
@@ -55,13 +66,18 @@ final class UndoneWork {
     if (!behaviour.exits().isEmpty()) {
       return Optional.empty();
     } else if (isServer(main)) {
-      return new Gap(
-              "the server of %s is not simulated, and the real one may print and write more"
-                  .formatted(processes.container().name()),
-              Gap.Effect.MAY_OMIT)
-          .after(main.flatMap(Shell::omission));
+      return Optional.of(
+          new Gap(
+              image()
+                  + " does not really run, so the real container may have more log lines, files and"
+                  + " processes",
+              Gap.Effect.MAY_OMIT));
     }
-    return main.flatMap(Shell::undone).map(this::skipped).or(() -> main.flatMap(Shell::omission));
+    return main.flatMap(Shell::undone).map(this::skipped);
+  }
+
+  private String image() {
+    return processes.container().task().getSpec().getContainer().getImage().split("@", 2)[0];
   }
 
   private static boolean isServer(Optional<Shell> main) {
@@ -70,15 +86,47 @@ final class UndoneWork {
 
   private Gap skipped(String why) {
     return new Gap(
-        "a command in %s has not run in full: %s".formatted(processes.container().name(), why),
-        Gap.Effect.SKIPS);
+        "a command in %s has not run in full: %s".formatted(image(), why), Gap.Effect.SKIPS);
   }
 
   /** Marks the volumes after a step of the main process, unless a user has seen it stop. */
   void mainStepped(Optional<Shell> main, boolean watched) {
     if (!watched || main.flatMap(Shell::gap).isEmpty()) {
-      ofMain(main).ifPresent(this::markVolumes);
+      ofMain(main).ifPresent(gap -> mark(gap, true));
     }
+    // A copy of a whole directory may have no file that could carry the gap.
+    main.flatMap(Shell::omission)
+        .filter(gap -> gap.isAtLeast(Gap.Effect.OMITS))
+        .ifPresent(gap -> mark(gap, false));
+  }
+
+  /** Passes the gap of what a script has read on to the files that it has written. */
+  void wrote(Shell shell, List<FileChange> changes) {
+    changes.stream()
+        .filter(change -> change.kind() != FileChange.Kind.APPEND)
+        .forEach(change -> ofFiles.remove(change.path()));
+    shell
+        .omission()
+        .ifPresent(gap ->
+            changes.stream()
+                .filter(change ->
+                    change.kind() != FileChange.Kind.DELETE && !change.path().endsWith("/"))
+                .forEach(change -> markFile(change.path(), gap)));
+  }
+
+  void markFile(String path, Gap gap) {
+    ProcessContexts.mounts(processes.container())
+        .toHost(path)
+        .ifPresentOrElse(
+            onHost -> host.files().mark(onHost, gap, host.nowNanos()),
+            () -> ofFiles.put(path, gap));
+  }
+
+  /**
+   * Returns the gap of a file in no volume, which a script has written from something incomplete.
+   */
+  Optional<Gap> ofFile(String path) {
+    return Optional.ofNullable(ofFiles.get(path));
   }
 
   /** Keeps the gap of a main process that has ended, since its files outlast a restart. */
@@ -88,18 +136,21 @@ final class UndoneWork {
 
   void detachedStopped(Gap gap) {
     past = skipped(gap.sentence()).after(past);
-    markVolumes(past.orElseThrow());
+    mark(past.orElseThrow(), true);
   }
 
-  private void markVolumes(Gap gap) {
+  /** Marks the volumes that the container can write. A bind often has unrelated files too. */
+  private void mark(Gap gap, boolean alsoBinds) {
     ImageProgram program = processes.program();
     MountTable mounts = ProcessContexts.mounts(processes.container());
     for (String target : mounts.sharedTargets()) {
       boolean written =
           !mounts.isReadOnly(target)
+              && (alsoBinds || mounts.startsEmpty(target))
               && (gap.isAtLeast(Gap.Effect.SKIPS)
                   || !program.runsWellKnownDefault()
-                  || program.keepsDataIn(target));
+                  || program.keepsDataIn(target)
+                  || target.startsWith("/var/log"));
       mounts
           .toHost(target)
           .filter(source -> written && !ProgramRules.isOfTheMachine(source))

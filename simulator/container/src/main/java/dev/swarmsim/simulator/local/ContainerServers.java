@@ -73,18 +73,14 @@ public final class ContainerServers {
           .filter(registry -> registry.port() == route.port())
           .isPresent();
     }
-    if (route.port() != 80 || container.task().getSpec().getContainer().getMountsCount() > 0) {
+    if (route.port() != 80 || hasMounts(container)) {
       return false;
     }
     SortedMap<String, String> files = container.files().all();
     SortedMap<String, String> site = FileTrees.moved(files, root, "/");
     return !site.isEmpty()
         && site.values().stream().noneMatch(FileContent::isOmitted)
-        && files.keySet().stream()
-            .noneMatch(path ->
-                path.endsWith(".conf")
-                    ? !path.equals("/etc/resolv.conf")
-                    : path.startsWith("/etc/nginx/"));
+        && !hasConfiguration(files);
   }
 
   /** Returns the response to a request; empty if the container does not speak HTTP. */
@@ -113,7 +109,7 @@ public final class ContainerServers {
           .map(registry ->
               registry.handle(request).unlessCached(headers.getOrDefault("if-none-match", "")))
           .map(response -> reply(response.status(), response.headers(), response.body()))
-          .or(() -> document(route.container(), request.path()))
+          .or(() -> document(route, request.path()))
           .orElseGet(() -> identity(route));
     } catch (ArchiveException unreadable) {
       return HttpReply.text(500, unreadable.getMessage() + "\n");
@@ -127,21 +123,45 @@ public final class ContainerServers {
   }
 
   /**
-   * Serves a file if the user has put any into the web server's directory. Its configuration is not
-   * read.
+   * Serves a file of the user, or says that there is none. The content of the image's own pages is
+   * not known, and no configuration is read.
    */
-  private static Optional<HttpReply> document(ContainerLifecycle container, String path) {
-    return Optional.ofNullable(DOCUMENT_ROOTS.get(container.program().repository()))
-        .map(root -> FileTrees.moved(container.files().all(), root, "/"))
-        .filter(site -> !site.isEmpty())
-        .map(site -> {
-          String name = FileTrees.resolve("/", path);
-          String file = site.containsKey(name) ? name : FileTrees.resolve(name, "index.html");
-          return site.containsKey(file)
-              ? reply(
-                  200, Map.of("Content-Type", contentType(file, site.get(file))), site.get(file))
-              : HttpReply.text(404, "404 Not Found\n");
-        });
+  private static Optional<HttpReply> document(Route.Open route, String path) {
+    ContainerLifecycle container = route.container();
+    String root = DOCUMENT_ROOTS.get(container.program().repository());
+    if (root == null) {
+      return Optional.empty();
+    }
+    SortedMap<String, String> files = container.files().all();
+    SortedMap<String, String> site = FileTrees.moved(files, root, "/");
+    String name = FileTrees.resolve("/", path);
+    String file = site.containsKey(name) ? name : FileTrees.resolve(name, "index.html");
+    if (site.containsKey(file)) {
+      return Optional.of(
+          reply(200, Map.of("Content-Type", contentType(file, site.get(file))), site.get(file)));
+    }
+    String page = name.equals("/") ? file : name;
+    boolean ofImage =
+        page.matches("/(index|50x)\\.html") && container.files().isUnknown(root + page);
+    // Without files of the user, a mount or a configuration may have any page.
+    boolean isKnown =
+        !site.isEmpty()
+            || (container.program().surelyListensOn(route.port())
+                && !hasMounts(container)
+                && !hasConfiguration(files));
+    return Optional.of(HttpReply.text(404, "404 Not Found\n")).filter(any -> isKnown && !ofImage);
+  }
+
+  private static boolean hasMounts(ContainerLifecycle container) {
+    return container.task().getSpec().getContainer().getMountsCount() > 0;
+  }
+
+  private static boolean hasConfiguration(SortedMap<String, String> files) {
+    return files.keySet().stream()
+        .anyMatch(path ->
+            path.endsWith(".conf")
+                ? !path.equals("/etc/resolv.conf")
+                : path.startsWith("/etc/nginx/"));
   }
 
   private static String contentType(String file, String content) {

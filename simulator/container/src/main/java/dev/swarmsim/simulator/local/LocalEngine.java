@@ -159,6 +159,20 @@ public abstract class LocalEngine implements Engine {
   }
 
   @Override
+  public Optional<Gap> gapOfExit(String containerId) {
+    return host.containers()
+        .withId(containerId)
+        .filter(one -> one.container().isOwn() && !one.container().state().alive())
+        .flatMap(one ->
+            one.lifecycle()
+                .gap()
+                .map(gap ->
+                    new Gap(
+                        "the exit code of %s is not the real one: %s"
+                            .formatted(one.container().name(), gap.sentence()))));
+  }
+
+  @Override
   public List<EngineEvent> events() {
     return events.past();
   }

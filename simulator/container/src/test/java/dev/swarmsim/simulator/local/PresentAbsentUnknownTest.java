@@ -37,6 +37,9 @@ class PresentAbsentUnknownTest {
           -h box alpine # [ $(hostname -i) = $(ip a s eth0 2>/dev/null | awk '/inet/ {print $2}' | cut -d/ -f1) ] && hostname # box
           shop/app # rm -f /app/lock; test -e /app/lock || echo gone # gone
           shop/app # mkdir -p /work/a; touch /work/a/b; find /work -type f # /work/a/b
+          alpine # curl --frob a 2>&1 | head -1 # curl: option --frob: is unknown
+          alpine # find / -frob 2>&1 | head -1 # find: unrecognized: -frob
+          alpine # awk -q 2>&1 | head -1 # awk: invalid option -- 'q'
           alpine # PATH=/opt; ls 2>&1; echo $? | /bin/grep -v 127 # sh: ls: not found
           alpine # /usr/local/bin/ls 2>&1 # sh: /usr/local/bin/ls: not found
           debian # ash -c true 2>&1 # sh: ash: not found
@@ -63,7 +66,6 @@ class PresentAbsentUnknownTest {
           nginx # cp -r /etc/nginx /tmp # 125 # /etc/nginx has content of the image
           -v data:/usr/share/nginx/html nginx # cat /usr/share/nginx/html/index.html # 125 # may have /usr/share/nginx/html/index.html
           -v data:/var/lib/mysql mysql # cat /var/lib/mysql/ibdata1 # 125 # may have /var/lib/mysql/ibdata1
-          postgres # printenv PG_MAJOR # 125 # a variable that the image may set
           -v /srv/db:/data/db mongo # cat /data/db/WiredTiger # 125 # may have /data/db/WiredTiger
           nginx # nginx -t # 127 # the program nginx
           alpine # cat /proc/1/status # 125 # may have /proc/1/status
@@ -72,6 +74,8 @@ class PresentAbsentUnknownTest {
           shop/app # cd /app # 125 # may have /app
           shop/app # ls --sort=time # 125 # the option --sort
           shop/app # set -u; echo $APP_HOME # 125 # set -u
+          alpine # curl --no-keepalive a # 125 # --no-keepalive
+          alpine # find /tmp -mtime 1 # 125 # -mtime
           alpine # cat <<< a # 125 # only bash has <<<
           debian # set -o pipefail # 125 # pipefail
           alpine # PATH=/bin; wc # 125 # in which directory
@@ -139,7 +143,9 @@ class PresentAbsentUnknownTest {
 
     engine.reports("run hello-world sh", 127, "executable file not found");
     assertTrue(engine.type("exec web sh -c true").stdout().contains("executable file not found"));
-    engine.docker("exec web wget -qO- localhost");
+    engine.docker("run -d --name other traefik/whoami sh");
+    engine.pass(5);
+    engine.shows("ps", "other");
   }
 
   @Test

@@ -192,6 +192,11 @@ public interface Engine {
     return Optional.empty();
   }
 
+  /** Returns the gap at which a container has exited. Internal: not a supported API. */
+  default Optional<Gap> gapOfExit(String containerId) {
+    return Optional.empty();
+  }
+
   /** Like {@link #gapOfLog}, for a task on any node. Internal: not a supported API. */
   default Optional<Gap> gapOfTaskLog(Task task) {
     return Optional.empty();

@@ -90,7 +90,7 @@ export class CommandInput {
     this.element.rows = Math.min(MAX_ROWS, typed.split("\n").length);
     this.#form.classList.toggle("long", this.element.rows > 1 || typed.length > 30);
     if (!frame) return;
-    this.element.placeholder = this.#names.container ? "exit leaves the container" : this.#examples;
+    this.element.placeholder = this.#names.container ? "exit leaves it" : this.#examples;
     const commands = this.#names.container ? IN_CONTAINER : frame.orchestrator.suggestions(frame).map(words => this.#withProgram(words));
     const offers = typed ? complete(typed, frame, this.#names).choices.slice(0, MAX_CHOICES) : commands;
     if (!differs(this.#suggestions, !typed, offers)) return;

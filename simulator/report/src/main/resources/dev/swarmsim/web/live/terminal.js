@@ -274,7 +274,7 @@ export class Terminal {
     this.#entered.set(node, names.container);
     if (node !== this.#node.value) return;
     this.#line.know(names);
-    element("docker-sign").textContent = names.container ? `${names.container} #` : "$";
+    element("docker-sign").textContent = names.container ? `${names.container.replace(/^(.{9}).{2,}/, "$1…")} #` : "$";
   }
 
   /**

@@ -178,29 +178,60 @@ class OmittedWorkTest {
       quoteCharacter = '`',
       textBlock =
           """
-          nginx                            # docker: exec box curl -s localhost, lacks: Welcome        # UNDECIDED
-          -p 80:80 nginx                   # shell: curl -s localhost | grep -q Welcome, exit: 1     # UNDECIDED
-          -p 80:80 nginx                   # shell: curl -so p localhost; cat p, lacks: Welcome      # UNDECIDED
-          nginx; docker run -d --name other nginx # docker: exec box curl -s localhost, lacks: other   # HELD
-          nginx                            # docker: exec box env, lacks: PKG_RELEASE                  # UNDECIDED
-          nginx; echo DEBUG                # docker: exec box env, lacks: DEBUG                        # HELD
-          alpine sleep 1d                  # docker: exec box env, lacks: PKG_RELEASE                  # HELD
-          nginx                            # docker: exec box ps, lacks: worker process                # UNDECIDED
-          nginx                            # docker: logs box, lacks: error                            # UNDECIDED
-          nginx                            # docker: exec box cat /tmp/none, refused: No such file     # HELD
-          alpine tail -f /dev/null         # docker: logs box, lacks: error                            # HELD
-          -v vol:/usr/share/nginx/html nginx # docker: run -v vol:/d alpine ls /d, lacks: index.html     # UNDECIDED
-          -v vol:/usr/share/nginx/html nginx # docker: run -v vol:/d alpine test ! -f /d/index.html      # BROKEN
-          -v vol:/data redis                 # docker: run -v vol:/d alpine ls /d, lacks: dump.rdb       # UNDECIDED
-          -v vol:/data shop/db               # docker: exec box test -f /data/journal, exit: 1           # UNDECIDED
-          -v vol:/data shop/db; echo note    # docker: exec box cat /data/note, refused: No such file    # HELD
-          -v vol:/data shop/db; echo note    # docker: exec box ls /data, lacks: note                    # HELD
-          -v vol:/data node dump /data/note  # docker: exec box ls /data, lacks: note                    # UNDECIDED
+          nginx # docker: exec box curl -s localhost, lacks: Welcome # UNDECIDED
+          -p 80:80 nginx # shell: curl -s localhost | grep -q Welcome, exit: 1 # UNDECIDED
+          -p 80:80 nginx # shell: curl -so p localhost; cat p, lacks: Welcome # UNDECIDED
+          nginx; docker run -d --name other nginx # docker: exec box curl -s localhost, lacks: other # HELD
+          nginx # docker: exec box env, lacks: PKG_RELEASE # UNDECIDED
+          nginx; DEBUG=1 # docker: exec box env, lacks: DEBUG # HELD
+          alpine sleep 1d # docker: exec box env, lacks: PKG_RELEASE # HELD
+          nginx # docker: exec box ps, lacks: worker process # UNDECIDED
+          nginx # docker: logs box, lacks: error # UNDECIDED
+          nginx # docker: exec box cat /tmp/none, refused: No such file # HELD
+          alpine tail -f /dev/null # docker: logs box, lacks: error # HELD
+          -v vol:/usr/share/nginx/html nginx # docker: run -v vol:/d alpine ls /d, lacks: index.html # UNDECIDED
+          -v vol:/usr/share/nginx/html nginx # docker: run -v vol:/d alpine test ! -f /d/index.html # BROKEN
+          -v vol:/data redis # docker: run -v vol:/d alpine ls /d, lacks: dump.rdb # UNDECIDED
+          -v vol:/data shop/db # docker: exec box test -f /data/journal, exit: 1 # UNDECIDED
+          -v vol:/data shop/db; touch note # docker: exec box cat /data/note, refused: No such file # HELD
+          -v vol:/data shop/db; touch note # docker: exec box ls /data, lacks: note # HELD
+          nginx; COLOR=red # docker: exec box printenv COLOR, exit: 1 # HELD
+          postgres # docker: exec box printenv PG_MAJOR, exit: 1 # UNDECIDED
+          nginx # shell: docker exec box sh -c 'test -z "$NGINX_VERSION"' # UNDECIDED
+          nginx # docker: inspect box, lacks: NGINX_VERSION # UNDECIDED
+          nginx # docker: top box, lacks: nginx worker # UNDECIDED
+          nginx # docker: diff box, lacks: nginx.pid # UNDECIDED
+          nginx # shell: docker export box | tar t, lacks: nginx.conf # UNDECIDED
+          nginx # docker: exec box ls /run/secrets, refused: No such file # HELD
+          nginx # docker: exec box cat /etc/os-release, exit: 1 # UNDECIDED
+          nginx # docker: exec box curl -f localhost/none, exit: 22 # HELD
+          nginx; docker exec box touch /usr/share/nginx/html/a # docker: exec box curl -f localhost # HELD
+          nginx # docker: exec box curl -I localhost, lacks: text/html # UNDECIDED
+          -p 80:80 nginx # shell: curl -s localhost | grep -q m1, exit: 0 # HELD
+          -p 80:80 nginx; echo w2 # shell: curl -s localhost | grep -q w2, exit: 1 # HELD
+          nginx; docker logs box > log # shell: cat log, lacks: GET # UNDECIDED
+          nginx; X=$(docker logs box) # shell: echo $X, lacks: GET # UNDECIDED
+          nginx # shell: docker logs box | grep -c GET || true, shows: "0" # UNDECIDED
+          nginx # shell: docker logs box | grep entrypoint, shows: entrypoint # HELD
+          alpine uname # docker: ps -a, lacks: Exited (0) # UNDECIDED
+          alpine uname # docker: wait box, lacks: "0" # UNDECIDED
+          hello-world # docker: logs box, lacks: Docker Hub # UNDECIDED
+          -v /root/logs:/var/log/nginx nginx # shell: cat logs/access.log, refused: No such file # UNDECIDED
+          -e MYSQL_DATABASE=shop -v vol:/var/lib/mysql mysql # docker: run -v vol:/d alpine ls /d, lacks: shop # UNDECIDED
+          -v vol:/var/lib/mysql mysql; BACKUP # shell: tar tf b.tar, lacks: ibdata1 # UNDECIDED
+          -v vol:/var/lib/mysql mysql; BACKUP # shell: ls /root, lacks: ibdata1 # HELD
+          -v vol:/var/lib/mysql mysql; BACKUP; docker run -v new:/d -v /root:/b alpine tar xf /b/b.tar -C /d # docker: run -v new:/d alpine cat /d/ibdata1, exit: 1 # UNDECIDED
+          -v vol:/data node dump /data/note # docker: exec box ls /data, lacks: note # UNDECIDED
           """)
   void serverThatIsNotSimulatedCanLackOnlyWhatTheScenarioHasMade(
       String container, String claim, CheckResult.Outcome outcome) throws ScenarioException {
     assertEquals(
         List.of(outcome),
-        outcomes("swarm", "docker run -d --name box " + container, List.of(claim)));
+        outcomes(
+            "swarm",
+            "docker run -d --name box "
+                + container.replace(
+                    "BACKUP", "docker run -v vol:/d -v /root:/b alpine tar cf /b/b.tar -C /d ."),
+            List.of(claim)));
   }
 }

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.cluster.steps;
 
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.ShellClient;
-import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.json.HumanDuration;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Runs a scenario's client commands and checks their output. */
 final class CommandSteps {
@@ -25,11 +23,9 @@ final class CommandSteps {
   /** A command is logged again above its output after this long, or after another command. */
   private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** The exit code with which the terminal ends at a program that is not simulated. */
-  private static final int NOT_FOUND = 127;
-
   private final StepContext context;
   private final Infrastructure infrastructure;
+  private final GapRules gaps;
 
   private final Map<String, String> variables = new TreeMap<>();
 
@@ -59,6 +55,7 @@ final class CommandSteps {
   CommandSteps(StepContext context) {
     this.context = context;
     this.infrastructure = context.infrastructure();
+    this.gaps = new GapRules(context.cluster());
   }
 
   /** Starts to note the cluster's objects, if a step will test that one is gone. */
@@ -170,10 +167,14 @@ final class CommandSteps {
             .findFirst()
             .map(text -> "the output must not contain \"%s\": %s".formatted(text, brief(printed)));
     boolean excused = verdict.mayFail() && exit.isPresent() && !step.expectsExit();
-    Optional<String> inVain =
-        whyGapProvesNothing(step, clients)
-            .or(() -> whyLacksProvesNothing(step, node, result, clients));
-    if (exit.isEmpty() && missing.isEmpty() && forbidden.isEmpty() && inVain.isPresent()) {
+    Optional<Gap> gap = gaps.ended(step, clients.gap);
+    Optional<String> ofGap = gap.flatMap(found -> gaps.whyItProvesNothing(step, found));
+    Optional<String> inVain = ofGap.or(() -> whyLacksProvesNothing(step, node, result, clients));
+    // The exit code and the output of a command that has stopped contradict no claim either.
+    boolean stopped = ofGap.isPresent() && gap.orElseThrow().stops() && !excused;
+    if (((exit.isEmpty() && missing.isEmpty()) || stopped)
+        && forbidden.isEmpty()
+        && inVain.isPresent()) {
       verdict.inVain(inVain.get());
     } else if (!excused) {
       verdict.checked(exit.or(() -> missing).or(() -> forbidden));
@@ -184,33 +185,6 @@ final class CommandSteps {
       boolean lacksInVain = step.shows().isEmpty() && !step.lacks().isEmpty();
       verdict.excused(exit.orElseThrow(), missing.isPresent() || lacksInVain);
     }
-  }
-
-  /**
-   * An error or a short list that comes from a gap is not the real one, unless the step says so.
-   */
-  private Optional<String> whyGapProvesNothing(Action.Command step, Clients clients) {
-    int exit = step.exit().orElse(0);
-    if (clients.gap.isEmpty()
-        || (step.refused().isEmpty() && exit == 0 && step.lacks().isEmpty())) {
-      return Optional.empty();
-    }
-    String sentence = clients.gap.get().sentence();
-    if (!clients.gap.get().isAtLeast(Gap.Effect.SKIPS)) {
-      return new KnownNames(context.cluster(), step)
-          .foreignSubject()
-          .map(text -> "it could not show \"%s\", since %s".formatted(text, sentence));
-    }
-    // A single word may be only the name of the file or program.
-    boolean quotesIt =
-        Stream.concat(step.refused().stream(), step.shows().stream())
-            .anyMatch(
-                text -> text.strip().indexOf(' ') > 0 && contains("swarmsim: " + sentence, text));
-    return quotesIt || exit == ShellLine.NOT_SIMULATED || (step.isShell() && exit == NOT_FOUND)
-        ? Optional.empty()
-        : Optional.of(
-            "the real command may do otherwise, since this one needs what is not simulated: "
-                + sentence);
   }
 
   private Optional<String> whyLacksProvesNothing(
@@ -260,7 +234,7 @@ final class CommandSteps {
   }
 
   /** Also matches the first wording of the simulator's own sentences, which scenarios may quote. */
-  private static boolean contains(String printed, String text) {
+  static boolean contains(String printed, String text) {
     return printed.contains(text) || Phrase.inTrace(printed).contains(text);
   }
 

@@ -86,15 +86,25 @@ final class KnownNames {
         || (text.contains("_") && Stream.of(text.split("_", 2)).allMatch(this::isMentioned));
   }
 
-  /** Finds a text whose absence the step claims, and that nothing else in the scenario has made. */
-  Optional<String> foreignSubject() {
-    List<String> searched = Stream.concat(step.lacks().stream(), grepped(step.command())).toList();
-    // Without such a text the step expects an error, which is about the last word of its command.
-    return (searched.isEmpty()
-            ? words(step.command()).toList().reversed().stream().limit(1)
-            : searched.stream())
-        .filter(text -> !isKnown(text))
-        .findFirst();
+  /** Returns whether each word of a text is a name of the scenario, or a word of a placeholder. */
+  boolean hasOnlyKnownWords(String text) {
+    return words(text).allMatch(word -> word.matches("on|from|image") || isKnown(word));
+  }
+
+  /** Returns whether a text names an object, or a file or a variable that another step has made. */
+  boolean isMadeByUser(String text) {
+    String name = text.strip().replaceAll("^.*/(?=\\w)|=.*", "");
+    String word = "(?<![\\w.-])" + Pattern.quote(name);
+    Pattern made =
+        Pattern.compile(
+            "%1$s=|(name(:? |=)|(>|\\b(touch|tee|cp|mv|mkdir) )[^;|&\\n]*)%1$s(?![\\w./-])"
+                .formatted(word));
+    return rest.isEmpty()
+        || objects.stream().anyMatch(one -> name.equals(one.workload()) || name.equals(one.name()))
+        || otherSteps().map(KnownNames::commandOf).anyMatch(made.asPredicate())
+        || rest.get().files().inline().entrySet().stream()
+            .anyMatch(file ->
+                made.matcher(file.getValue()).find() || file.getValue().contains(name + ":"));
   }
 
   boolean isKnown(String text) {

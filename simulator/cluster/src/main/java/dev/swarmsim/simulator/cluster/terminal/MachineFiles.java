@@ -272,6 +272,11 @@ final class MachineFiles implements FileStore {
   }
 
   @Override
+  public void mark(String path, Gap gap) {
+    host.mark(path, gap, cluster.infrastructure().nowNanos());
+  }
+
+  @Override
   public boolean listsAll(String directory) {
     boolean ofSystem =
         SYSTEM.stream()

@@ -128,6 +128,7 @@ public final class TerminalLine {
                 notes.get().forEach(note -> write("swarmsim: " + note + "\n", true));
                 gap()
                     .filter(gap -> gap.isAtLeast(Gap.Effect.OMITS) && !gap.stops())
+                    .filter(gap -> !stream(true).contains(gap.sentence()))
                     .ifPresent(gap -> remark(gap.sentence()));
                 end(status);
               } else {

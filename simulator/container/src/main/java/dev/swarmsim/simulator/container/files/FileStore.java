@@ -46,6 +46,9 @@ public interface FileStore {
     return Optional.empty();
   }
 
+  /** Records such a gap for a file, until that is written anew. */
+  default void mark(String path, Gap gap) {}
+
   /** Returns whether a real directory has no other entries than those of {@link #paths}. */
   default boolean listsAll(String directory) {
     return true;

@@ -142,6 +142,9 @@ public final class HostFiles {
         .ifPresentOrElse(
             remote -> remote.server.apply(change.withPath(remote.onServer(change.path())), remote),
             () -> files.apply(change));
+    if (change.kind() != FileChange.Kind.APPEND) {
+      marks.remove(change.path());
+    }
     notifyWatchers(change, author);
   }
 

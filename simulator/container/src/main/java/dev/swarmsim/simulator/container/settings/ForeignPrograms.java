@@ -49,9 +49,13 @@ public final class ForeignPrograms {
    */
   static boolean isMissingInBareImage(Image image, String program) {
     String name = program.replaceFirst("^(/usr)?/bin/", "");
-    return image.isPublic()
-        && BARE.matcher(image.origin().orElse("")).matches()
+    return isBare(image)
         && (name.equals("bash") || !BusyBoxPrograms.lack(name))
         && !NetworkTools.has(name);
+  }
+
+  /** Returns whether an image has only its own program, which therefore gets all arguments. */
+  public static boolean isBare(Image image) {
+    return image.isPublic() && BARE.matcher(image.origin().orElse("")).matches();
   }
 }

@@ -1,7 +1,9 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -119,6 +121,14 @@ final class Assuming {
 
   void readVariable(String name, boolean hasDefault) {
     String value = shell.scope().variable(name).orElse(null);
+    if (value == null
+        && !hasDefault
+        && shell.isTyped()
+        && !shell.isOnMachine()
+        && shell.toolset() != Toolset.BUSYBOX
+        && name.matches("[A-Z]\\w+")) {
+      shell.omits(new Gap("the real image may set " + name, Gap.Effect.MAY_OMIT));
+    }
     if (value == null && !programRule.knowsVariables() && (!hasDefault || isProbe())) {
       doubt("the variable " + name + " of the image");
     } else if (value != null && HiddenValues.isHidden(value)) {
@@ -189,6 +199,12 @@ final class Assuming {
       ending = endingIn(words);
     }
     note(describe(name));
+    if (programRule.role() == ProgramRule.Role.WORKER
+        && shell.endsScript()
+        && name.matches("(.*/)?(ba|a)?sh")) {
+      // The rest of the script is unknown, but it would not have ended.
+      return shell.clock().sleep(Long.MAX_VALUE);
+    }
     return !succeeds() || observers > 0 || replaces || OF_THE_SHELL.contains(name)
         ? ControlFlow.UNKNOWN
         : shell.clock().sleep(programRule.takesNanos());
@@ -251,11 +267,8 @@ final class Assuming {
       return flow;
     }
     note(doubt.orElse("this script"));
-    boolean stays = flow == ControlFlow.UNKNOWN && programRule.role() == ProgramRule.Role.WORKER;
     return shell
         .continuation()
-        .ifNext(
-            shell.clock().sleep(stays ? Long.MAX_VALUE : programRule.takesNanos()),
-            () -> ControlFlow.EXIT);
+        .ifNext(shell.clock().sleep(programRule.takesNanos()), () -> ControlFlow.EXIT);
   }
 }

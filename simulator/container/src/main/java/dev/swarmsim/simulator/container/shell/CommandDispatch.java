@@ -281,6 +281,9 @@ final class CommandDispatch {
 
   /** Returns the line that follows an error in the arguments. BusyBox has its whole help there. */
   String usage(String name) {
+    if (name.equals("curl")) {
+      return "curl: try 'curl --help' or 'curl --manual' for more information\n";
+    }
     return (shell.toolset() == Toolset.GNU
             ? "Try '%s --help' for more information.\n"
             : "Usage: %s [OPTIONS] ...\n")
@@ -290,7 +293,12 @@ final class CommandDispatch {
   /** The role of the process decides what follows a command that could not be run. */
   private ControlFlow unknown(List<String> words) {
     if (shell.isTyped()) {
-      return shell.reject("\"" + String.join(" ", words) + "\" is not supported");
+      String command = String.join(" ", words);
+      return shell.reject(
+          "\"%s\" is not supported%s"
+              .formatted(
+                  command.strip(),
+                  command.endsWith("\r") ? "; the script has the line ends of Windows" : ""));
     }
     return shell.assume(words.getFirst()) ? shell.ended(0) : shell.assuming().unknown(words);
   }

@@ -6,7 +6,6 @@ import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileStore;
 import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.files.UnixPaths;
-import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
 import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -48,6 +48,9 @@ public final class FileTree {
   /** The paths that it has removed without having their files, which are the image's. */
   private final Set<String> removed = new HashSet<>();
 
+  /** The files that a line of the terminal has written. */
+  private final Set<String> written = new TreeSet<>();
+
   private FileStore files;
   private int taken;
   private long room;
@@ -62,6 +65,7 @@ public final class FileTree {
   void files(FileStore other) {
     files = other;
     removed.clear();
+    written.clear();
   }
 
   /** Applies the changes of other processes up to the given time. */
@@ -164,11 +168,18 @@ public final class FileTree {
     return presence == Presence.PRESENT;
   }
 
+  private Optional<Gap> gap(String whole) {
+    return files.gap(whole).or(() -> shell.context().system().gap(whole, shell.clock().nowNanos()));
+  }
+
+  /** Passes the gap of a line that has ended on to the files that it has written. */
+  void markWritten(Gap gap) {
+    written.forEach(path -> files.mark(path, gap));
+  }
+
   /** Returns the gap of a path, and records it for the script's results if it is grave enough. */
   private Optional<Gap> consult(String path, Gap.Effect least) {
-    String whole = resolve(path);
-    Optional<Gap> gap =
-        files.gap(whole).or(() -> shell.context().system().gap(whole, shell.clock().nowNanos()));
+    Optional<Gap> gap = gap(resolve(path));
     gap.filter(found -> found.isAtLeast(least)).ifPresent(shell::omits);
     return gap;
   }
@@ -259,10 +270,9 @@ public final class FileTree {
             .orElseThrow(() ->
                 unknown(path, "the content of the image's file " + whole + " is not simulated"));
     shell.assuming().readFile(whole, text);
-    var _ = consult(path, Gap.Effect.SKIPS);
-    if (HttpReply.hasPlaceholder(text)) {
-      shell.omits(HttpReply.MADE_UP);
-    }
+    // A server leaves the user's files alone, so only a mark of the file itself counts then.
+    boolean isMarked = !gap(whole).equals(gap(FileTrees.parent(whole)));
+    var _ = consult(path, isMarked ? Gap.Effect.MAY_OMIT : Gap.Effect.SKIPS);
     return Optional.of(text);
   }
 
@@ -409,6 +419,10 @@ public final class FileTree {
     files.apply(change);
     if (shell.line().isEmpty()) {
       own.add(change);
+    } else if (kind == FileChange.Kind.DELETE) {
+      written.remove(path);
+    } else if (!path.endsWith("/")) {
+      written.add(path);
     }
   }
 

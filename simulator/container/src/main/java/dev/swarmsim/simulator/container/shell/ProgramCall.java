@@ -343,7 +343,7 @@ public final class ProgramCall {
   /** Like {@link #note}, for a list that has only what the user has made. */
   public void noteOmission(String text) {
     note(text);
-    omits(new Gap(text, Gap.Effect.MAY_OMIT));
+    omits(new Gap(text, Gap.Effect.OMITS));
   }
 
   /** Returns a result that ends the whole line, because something is not simulated. */

@@ -192,6 +192,7 @@ public final class ShellLine {
       status.completeExceptionally(bug);
       return;
     }
+    root().gap.filter(found -> !found.stops()).ifPresent(shell.tree()::markWritten);
     int code = root().refused.orElse(shell.status());
     if (parent.isEmpty()) {
       machine.login().status(code);

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.container.tool.NetworkTool;
 import dev.swarmsim.simulator.container.tool.NetworkTools;
 import dev.swarmsim.simulator.container.tool.ToolStep;
 import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
+import dev.swarmsim.simulator.wording.Gap;
 import dev.swarmsim.simulator.wording.Phrase;
 import java.util.List;
 
@@ -94,8 +95,11 @@ final class ToolCommands {
         shell.assuming().note("the response of " + tool.host());
         return ControlFlow.UNKNOWN;
       }
-      if (HttpReply.hasPlaceholder(step.stdout())) {
-        shell.omits(HttpReply.MADE_UP);
+      if (step.madeUp()) {
+        shell.omits(
+            new Gap(
+                "the response of a server that is not simulated only names its container",
+                Gap.Effect.MAY_OMIT));
       }
       shell.printError(step.stderr());
       shell.ended(step.status());

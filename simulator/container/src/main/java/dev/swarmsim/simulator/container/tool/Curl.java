@@ -45,7 +45,7 @@ final class Curl implements NetworkTool {
               ? timeout()
               : open.server()
                   .apply(call)
-                  .map(this::received)
+                  .map(reply -> received(reply).showing(reply))
                   .orElseGet(() -> error(52, "Empty reply from server"))
                   .after(2 * open.roundTripNanos());
       case ContainerNetwork.Reset reset -> notConnected(7, 0, "Couldn't connect to server");

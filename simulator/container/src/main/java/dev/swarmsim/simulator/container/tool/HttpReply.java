@@ -1,18 +1,12 @@
 package dev.swarmsim.simulator.container.tool;
 
 import com.google.protobuf.ByteString;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The HTTP response of a container. */
 public record HttpReply(int status, Map<String, String> headers, ByteString body) {
-  /** The gap of an output that has a {@link #placeholder}. Internal: not a supported API. */
-  public static final Gap MADE_UP =
-      new Gap(
-          "the response of a server that is not simulated only names its container",
-          Gap.Effect.MAY_OMIT);
 
   private static final String FROM_IMAGE = ", from image ";
 

@@ -51,6 +51,14 @@ public final class RealOptions {
   public static Optional<Rejection> rejection(String program, Toolset toolset, String spelled) {
     String option = spelled.split("=", 2)[0];
     List<String> gnu = Resource.ROWS.get(program + " gnu");
+    if (program.equals("curl")) {
+      // It is the same everywhere, and each of its switches has a form with "no-".
+      return mayHave(gnu, option.replaceFirst("^--(no|expand)-", "--"))
+          ? Optional.empty()
+          : Optional.of(
+              new Rejection(
+                  "option " + spelled + ": is unknown", Integer.parseInt(gnu.getFirst())));
+    }
     List<String> busyBox = Resource.ROWS.get(program + " busybox");
     if ((toolset != Toolset.BUSYBOX && mayHave(gnu, option))
         || (toolset != Toolset.GNU && mayHave(busyBox, option))) {

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param files downloaded contents by path
  * @param pauseNanos time between the output and the next step
+ * @param madeUp whether it has received the placeholder of a server that is not simulated
  */
 public record ToolStep(
     long waitNanos,
@@ -17,7 +18,19 @@ public record ToolStep(
     Map<String, String> files,
     int status,
     long pauseNanos,
-    Optional<NetworkTool> next) {
+    Optional<NetworkTool> next,
+    boolean madeUp) {
+  ToolStep(
+      long waitNanos,
+      String stdout,
+      String stderr,
+      Map<String, String> files,
+      int status,
+      long pauseNanos,
+      Optional<NetworkTool> next) {
+    this(waitNanos, stdout, stderr, files, status, pauseNanos, next, false);
+  }
+
   /**
    * Time to start a process. It also keeps a loop without {@code sleep} from stopping the clock.
    */
@@ -37,7 +50,19 @@ public record ToolStep(
   }
 
   ToolStep after(long nanos) {
-    return new ToolStep(waitNanos + nanos, stdout, stderr, files, status, pauseNanos, next);
+    return new ToolStep(waitNanos + nanos, stdout, stderr, files, status, pauseNanos, next, madeUp);
+  }
+
+  ToolStep showing(HttpReply reply) {
+    return new ToolStep(
+        waitNanos,
+        stdout,
+        stderr,
+        files,
+        status,
+        pauseNanos,
+        next,
+        HttpReply.hasPlaceholder(reply.body().toStringUtf8()));
   }
 
   /** Adds a download before the other output. The path {@code -} is standard output. */

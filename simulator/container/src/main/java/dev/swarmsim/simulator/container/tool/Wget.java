@@ -41,7 +41,8 @@ final class Wget implements NetworkTool {
               ? timeout
               : open.server()
                   .apply(call)
-                  .map(reply -> reply.equals(HttpReply.LOST) ? timeout : received(log, reply))
+                  .map(reply ->
+                      reply.equals(HttpReply.LOST) ? timeout : received(log, reply).showing(reply))
                   .orElseGet(() -> error(log, "error getting response"))
                   .after(2 * open.roundTripNanos());
       case ContainerNetwork.Reset reset ->

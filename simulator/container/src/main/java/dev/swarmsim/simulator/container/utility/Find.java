@@ -4,11 +4,14 @@ import dev.swarmsim.simulator.container.shell.ChargedText;
 import dev.swarmsim.simulator.container.shell.FileTree;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.shell.Wildcard;
+import dev.swarmsim.simulator.container.tool.RealOptions;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
+import dev.swarmsim.simulator.container.tool.Toolset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** {@code find}, which walks a directory tree in the order of its names. */
@@ -26,6 +29,19 @@ final class Find {
   }
 
   static int run(ProgramCall call) {
+    // Only the first test is sure to be no value of another one.
+    Optional<String> invented =
+        call.arguments().stream()
+            .filter(word -> word.startsWith("-"))
+            .findFirst()
+            .filter(word ->
+                word.matches("-(?!newer)[a-z]+")
+                    && RealOptions.rejection("find", Toolset.GNU, "-" + word).isPresent());
+    if (invented.isPresent()) {
+      call.fail(
+          call.wording("unknown predicate `%s'", "unrecognized: %s").formatted(invented.get()));
+      return call.isGnu() ? 1 : call.misused("");
+    }
     var find = new Find(call);
     List<String> starts =
         call.arguments().stream().takeWhile(word -> !word.matches("-.+|[!(]")).toList();

@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -78,15 +79,18 @@ final class Printing {
     ChargedText text = call.newText();
     if (names.isEmpty()) {
       variables.forEach((name, value) -> text.line(name + "=" + value));
-      if (!call.knowsVariables()) {
-        call.omits(new Gap("the real image may set more variables", Gap.Effect.MAY_OMIT));
-      }
     }
-    boolean all = variables.keySet().containsAll(names);
-    ToolOptions.require(all || call.knowsVariables(), "a variable that the image may set");
+    Optional<String> unset =
+        names.stream().filter(name -> !variables.containsKey(name)).findFirst();
+    if (!call.knowsVariables() && (names.isEmpty() || unset.isPresent())) {
+      ToolOptions.require(call.isTyped() || names.isEmpty(), "a variable that the image may set");
+      call.omits(
+          new Gap(
+              "the real image may also set " + unset.orElse("other variables"), Gap.Effect.OMITS));
+    }
     names.stream().filter(variables::containsKey).forEach(name -> text.line(variables.get(name)));
     call.print(text.toString());
-    return all ? 0 : 1;
+    return unset.isEmpty() ? 0 : 1;
   }
 
   static int base64(ProgramCall call) {

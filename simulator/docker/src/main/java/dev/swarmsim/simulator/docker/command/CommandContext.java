@@ -2,12 +2,14 @@ package dev.swarmsim.simulator.docker.command;
 
 import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.RegistryAddress;
 import dev.swarmsim.simulator.engine.RegistryLogin;
 import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
 import dev.swarmsim.simulator.time.VirtualClock;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Optional;
 
@@ -161,5 +163,20 @@ public final class CommandContext {
   /** Returns the user's credentials for the registry of an image. */
   public RegistryLogin login(String image) {
     return login(RegistryAddress.of(ImageName.of(image)));
+  }
+
+  /** Reports that a list of containers has an exit code that comes from a gap. */
+  public void listed(List<Container> containers) {
+    containers.stream()
+        .flatMap(one -> engine().gapOfExit(one.id()).stream())
+        .findFirst()
+        .ifPresent(gap -> streams().lacks(gap.with(Gap.Effect.OMITS)));
+  }
+
+  /** Reports that the real container may have more processes and files than a command has shown. */
+  public void lookedInto(String reference) {
+    engine()
+        .gapOfLog(engine().lifecycle().find(reference).id())
+        .ifPresent(gap -> streams().lacks(gap.with(Gap.Effect.OMITS)));
   }
 }

@@ -69,6 +69,12 @@ final class ComposeLogsCommand extends ComposeCommand.OfProject {
       if (one.endedAtNanos() > nanos) {
         project
             .context()
+            .engine()
+            .gapOfExit(one.id())
+            .or(() -> project.context().engine().gapOfLog(one.id()))
+            .ifPresent(project.context().streams()::lacks);
+        project
+            .context()
             .print(
                 name(project, one)
                     + " exited with code "

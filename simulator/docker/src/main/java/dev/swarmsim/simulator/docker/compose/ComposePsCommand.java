@@ -29,6 +29,7 @@ final class ComposePsCommand extends ComposeCommand.OfProject {
             ? project.containers(_ -> true)
             : project.containers(project.services(arguments(), false));
     var shown = chosen.stream().filter(one -> all || ProjectContext.runs(one)).toList();
+    project.context().listed(shown);
     if (quiet) {
       shown.forEach(one -> project.context().print(one.id()));
     } else {

@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.LocalArchives;
 import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,6 +25,9 @@ final class ContainerExportCommand extends Subcommand {
   public CompletableFuture<Void> run(CommandContext context) {
     LocalArchives.output(
         context, output, () -> context.daemon().archivesOf(arguments().getFirst()).export());
+    context
+        .streams()
+        .lacks(new Gap("the archive has only the files that are simulated", Gap.Effect.OMITS));
     return Futures.done();
   }
 }

@@ -19,6 +19,7 @@ final class DiffCommand extends Subcommand {
     for (ChangedFile file : context.engine().lifecycle().changedFiles(arguments().getFirst())) {
       context.print(file.kind().letter() + " " + file.path());
     }
+    context.lookedInto(arguments().getFirst());
     return Futures.done();
   }
 }

@@ -60,6 +60,7 @@ final class PsCommand extends Subcommand {
 
     List<Container> containers =
         context.daemon().containers().list(filter(), all, latest ? 1 : last);
+    context.listed(containers);
     if (options.quiet()) {
       containers.forEach(one -> context.print(noTrunc ? one.id() : DisplayText.shortId(one.id())));
     } else {

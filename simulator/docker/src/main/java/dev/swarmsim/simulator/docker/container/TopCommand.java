@@ -36,6 +36,7 @@ final class TopCommand extends Subcommand {
     table.add(processes.titles());
     processes.rows().forEach(table::add);
     context.printText(table.render());
+    context.lookedInto(arguments().getFirst());
     return Futures.done();
   }
 }

@@ -23,6 +23,13 @@ final class WaitCommand extends Subcommand {
                 .engine()
                 .lifecycle()
                 .end(reference, EngineContainers.Until.NOT_RUNNING)
-                .thenAccept(code -> context.print(Integer.toString(code))));
+                .thenAccept(code -> {
+                  context.print(Integer.toString(code));
+                  // A container with --rm is gone by now.
+                  context.engine().containers().stream()
+                      .filter(one -> one.name().equals(reference) || one.id().startsWith(reference))
+                      .flatMap(one -> context.engine().gapOfExit(one.id()).stream())
+                      .forEach(context.streams()::lacks);
+                }));
   }
 }

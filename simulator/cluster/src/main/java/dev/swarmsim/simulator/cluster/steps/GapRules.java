@@ -1,0 +1,125 @@
+package dev.swarmsim.simulator.cluster.steps;
+
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.container.shell.ShellLine;
+import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.wording.Gap;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds steps whose claim would hold only because something is not simulated.
+ *
+ * <p>Only a claim that something is absent is at risk: an expected error, {@code lacks}, or a line
+ * that negates or counts. What a command does show is real.
+ */
+final class GapRules {
+  /** The exit code with which the terminal ends at a program that is not simulated. */
+  private static final int NOT_FOUND = 127;
+
+  /** The ways in which a line turns an absence into an output or a success. */
+  private static final Pattern NEGATES =
+      Pattern.compile(
+          "(^|[;&( ])! |(test|\\[) -z |grep( -\\w+)* -\\w*c|grep [^;]*\\|\\| (?!true)|\\bif"
+              + " [^;]*grep ");
+
+  private static final Pattern COUNTS = Pattern.compile("\\| *wc\\b");
+  private static final Pattern GREP =
+      Pattern.compile("grep(?: -\\w+)* (?:['\"]([^'\"]+)|([^\\s;&|)]+))");
+  private static final Pattern ASSIGNED = Pattern.compile("(\\w+)=\"?(\\$\\(|`)");
+  private static final Pattern USED = Pattern.compile("\\$\\{?(\\w+)");
+  private static final Pattern VARIABLE_OF_IMAGE = Pattern.compile("[A-Z][A-Z0-9]*_[A-Z0-9_]+=?");
+
+  private final SimCluster cluster;
+
+  /** The gaps of the variables in which steps have kept an output. */
+  private final Map<String, Gap> ofVariables = new TreeMap<>();
+
+  GapRules(SimCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Returns the gravest gap of a step that has ended, and keeps it for the variables that it sets.
+   */
+  Optional<Gap> ended(Action.Command step, Optional<Gap> reported) {
+    Optional<Gap> gap =
+        Stream.concat(
+                reported.stream(),
+                USED.matcher(step.command())
+                    .results()
+                    .map(used -> ofVariables.get(used.group(1)))
+                    .filter(Objects::nonNull))
+            .max(Comparator.comparing(Gap::effect));
+    Stream.concat(
+            step.as().stream(),
+            ASSIGNED.matcher(step.command()).results().map(found -> found.group(1)))
+        .forEach(name ->
+            ofVariables.compute(
+                name, (same, old) -> gap.filter(found -> !found.stops()).orElse(null)));
+    return gap.or(() ->
+        inspectsVariables(step)
+            ? Optional.of(new Gap("the real image may set more variables", Gap.Effect.OMITS))
+            : Optional.empty());
+  }
+
+  private static boolean inspectsVariables(Action.Command step) {
+    return (step.program() + " " + step.command())
+            .matches("(?s).*docker (container |image )?inspect .*")
+        && step.lacks().stream().anyMatch(VARIABLE_OF_IMAGE.asMatchPredicate());
+  }
+
+  /** Returns why a step proves nothing after a gap; empty if it does. */
+  Optional<String> whyItProvesNothing(Action.Command step, Gap gap) {
+    int exit = step.exit().orElse(0);
+    boolean counts = gap.isAtLeast(Gap.Effect.OMITS) && COUNTS.matcher(step.command()).find();
+    boolean infers = !gap.stops() && (counts || NEGATES.matcher(step.command()).find());
+    if (step.refused().isEmpty() && exit == 0 && step.lacks().isEmpty() && !infers) {
+      return Optional.empty();
+    } else if (!gap.isAtLeast(Gap.Effect.SKIPS)) {
+      var names = new KnownNames(cluster, step);
+      return subjects(step).stream()
+          .filter(text ->
+              gap.effect() == Gap.Effect.OMITS
+                  ? !names.isMadeByUser(text)
+                  : !names.hasOnlyKnownWords(text))
+          .findFirst()
+          .map(text ->
+              (counts ? "its count may be too low" : "it could not show \"" + text + "\"")
+                  + ", since "
+                  + gap.sentence());
+    }
+    String shown = "swarmsim: " + gap.sentence();
+    // A single word may be only the name of the file or program.
+    boolean quotesIt =
+        Stream.concat(step.refused().stream(), step.shows().stream())
+            .anyMatch(text -> text.strip().indexOf(' ') > 0 && CommandSteps.contains(shown, text));
+    return quotesIt || exit == ShellLine.NOT_SIMULATED || (step.isShell() && exit == NOT_FOUND)
+        ? Optional.empty()
+        : Optional.of(
+            "the real command may do otherwise, since this one needs what is not simulated: "
+                + gap.sentence());
+  }
+
+  /**
+   * Returns the texts whose absence a step claims. An error is about the last word of its command.
+   */
+  private static List<String> subjects(Action.Command step) {
+    List<String> searched =
+        Stream.concat(
+                step.lacks().stream(),
+                GREP.matcher(step.command())
+                    .results()
+                    .map(found -> found.group(found.group(1) == null ? 2 : 1)))
+            .toList();
+    return searched.isEmpty()
+        ? KnownNames.words(step.command()).toList().reversed().stream().limit(1).toList()
+        : searched;
+  }
+}
