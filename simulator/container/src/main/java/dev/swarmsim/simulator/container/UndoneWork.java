@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container;
 
+import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.archive.FileTrees;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.ImageFiles;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * What the programs of one container have left undone, because they are not simulated.
@@ -21,6 +23,8 @@ import java.util.TreeMap;
  * it.
  */
 final class UndoneWork {
+  private static final Pattern REDIRECTION = Pattern.compile(">>? *(?!/dev/)([\\w./-]+)");
+
   private final Processes processes;
   private final ContainerHost host;
   private final Behaviour behaviour;
@@ -28,6 +32,7 @@ final class UndoneWork {
   /** The gravest gap of the detached execs, and of the earlier runs of the main process. */
   private Optional<Gap> past = Optional.empty();
 
+  /** The gaps of single files in no volume. It has at most one entry for each such file. */
   private final Map<String, Gap> ofFiles = new TreeMap<>();
 
   UndoneWork(Processes processes, ContainerHost host, Behaviour behaviour) {
@@ -91,13 +96,28 @@ final class UndoneWork {
 
   /** Marks the volumes after a step of the main process, unless a user has seen it stop. */
   void mainStepped(Optional<Shell> main, boolean watched) {
-    if (!watched || main.flatMap(Shell::gap).isEmpty()) {
-      ofMain(main).ifPresent(gap -> mark(gap, true));
+    if (watched && main.flatMap(Shell::gap).isPresent()) {
+      return;
     }
+    ofMain(main).ifPresent(gap -> mark(gap, true));
+    main.flatMap(Shell::undone)
+        .filter(any -> behaviour.exits().isEmpty())
+        .ifPresent(this::markRedirections);
     // A copy of a whole directory may have no file that could carry the gap.
     main.flatMap(Shell::omission)
         .filter(gap -> gap.isAtLeast(Gap.Effect.OMITS))
         .ifPresent(gap -> mark(gap, false));
+  }
+
+  /** Marks the files into which the main script would have written, although they have content. */
+  private void markRedirections(String why) {
+    ContainerSpec spec = processes.container().task().getSpec().getContainer();
+    var gap =
+        new Gap("this file may have more, since " + skipped(why).sentence(), Gap.Effect.SKIPS);
+    REDIRECTION
+        .matcher(String.join(" ", CommandModel.words(spec)))
+        .results()
+        .forEach(found -> markFile(FileTrees.resolve(spec.getDir(), found.group(1)), gap));
   }
 
   /** Passes the gap of what a script has read on to the files that it has written. */

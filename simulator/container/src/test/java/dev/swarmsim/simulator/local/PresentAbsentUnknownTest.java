@@ -137,6 +137,16 @@ class PresentAbsentUnknownTest {
   }
 
   @Test
+  void setWithTheLineEndOfWindowsEndsTheScript() {
+    TestContainer.Ended ended =
+        new TestContainer("alpine sleep 1d")
+            .exec("/tmp", "printf 'set -e\\r\\necho on\\r\\n' > s; sh s");
+
+    assertEquals(2, ended.status());
+    assertEquals("", ended.out());
+  }
+
+  @Test
   void imageOfOneProgramHasNoShell() {
     var engine = new TestEngine();
     engine.docker("run -d --name web traefik/whoami");

@@ -174,7 +174,7 @@ public record RunVerdict(
     }
     long skipped = count(Kind.STEP, entry -> entry.untested().isPresent());
     if (skipped > 0 && !failed) {
-      parts.add(Prose.count(skipped, "step") + " did not run");
+      parts.add(Prose.count(skipped, "step") + " did not run, or proved nothing");
     }
     long broken = count(Kind.BUILT_IN, Entry::failed);
     String builtIn =

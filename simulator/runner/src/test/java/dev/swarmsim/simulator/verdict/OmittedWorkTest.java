@@ -221,6 +221,16 @@ class OmittedWorkTest {
           -v vol:/var/lib/mysql mysql; BACKUP # shell: tar tf b.tar, lacks: ibdata1 # UNDECIDED
           -v vol:/var/lib/mysql mysql; BACKUP # shell: ls /root, lacks: ibdata1 # HELD
           -v vol:/var/lib/mysql mysql; BACKUP; docker run -v new:/d -v /root:/b alpine tar xf /b/b.tar -C /d # docker: run -v new:/d alpine cat /d/ibdata1, exit: 1 # UNDECIDED
+          -v vol:/var/lib/mysql mysql # shell: docker run -v vol:/d alpine sh -c '[ "$(ls /d)" ] || echo empty' # UNDECIDED
+          -v vol:/var/lib/mysql mysql; docker run -d --name look -v vol:/d alpine sh -c 'test -f /d/ibdata1 || echo lost; sleep 1d' # docker: logs look, shows: lost # BROKEN
+          -v vol:/var/lib/mysql mysql; docker run -d --name look -v vol:/d alpine sh -c 'ls /d | wc -l; sleep 1d' # docker: logs look, shows: "0" # BROKEN
+          nginx # shell: docker logs box | grep -q GET; echo rc=$?, shows: rc=1 # UNDECIDED
+          -p 80:80 nginx # shell: curl -so /dev/null -w '%{http_code}' localhost | grep -c 200, shows: "1" # HELD
+          alpine uname # docker: wait box, shows: "127" # BROKEN
+          -v /root:/app node sh -c 'npm install && npm start'; echo FROM alpine > Dockerfile # shell: docker build ., lacks: Using cache # HELD
+          -v /root:/app node sh -c 'npm install && npm start'; echo a > mine # shell: cat mine, lacks: zzz # HELD
+          -v /root:/app node sh -c 'npm install && npm start' # shell: test ! -e node_modules # UNDECIDED
+          -v /root:/app node sh -c 'sleep 5; npm ci; echo zzz >> /app/log'; echo a > log # shell: cat log, lacks: zzz # UNDECIDED
           -v vol:/data node dump /data/note # docker: exec box ls /data, lacks: note # UNDECIDED
           """)
   void serverThatIsNotSimulatedCanLackOnlyWhatTheScenarioHasMade(

@@ -168,7 +168,8 @@ final class CommandSteps {
             .map(text -> "the output must not contain \"%s\": %s".formatted(text, brief(printed)));
     boolean excused = verdict.mayFail() && exit.isPresent() && !step.expectsExit();
     Optional<Gap> gap = gaps.ended(step, clients.gap);
-    Optional<String> ofGap = gap.flatMap(found -> gaps.whyItProvesNothing(step, found));
+    Optional<String> ofGap =
+        gap.flatMap(found -> gaps.whyItProvesNothing(step, result.stdout(), found));
     Optional<String> inVain = ofGap.or(() -> whyLacksProvesNothing(step, node, result, clients));
     // The exit code and the output of a command that has stopped contradict no claim either.
     boolean stopped = ofGap.isPresent() && gap.orElseThrow().stops() && !excused;
@@ -177,7 +178,11 @@ final class CommandSteps {
         && inVain.isPresent()) {
       verdict.inVain(inVain.get());
     } else if (!excused) {
-      verdict.checked(exit.or(() -> missing).or(() -> forbidden));
+      String cause =
+          gap.filter(found -> !found.stops())
+              .map(found -> " (" + found.sentence() + ")")
+              .orElse("");
+      verdict.checked(exit.or(() -> missing).map(problem -> problem + cause).or(() -> forbidden));
     } else if (forbidden.isPresent()) {
       verdict.checked(forbidden);
     } else {

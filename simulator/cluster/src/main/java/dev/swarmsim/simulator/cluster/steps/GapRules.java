@@ -26,10 +26,17 @@ final class GapRules {
   /** The ways in which a line turns an absence into an output or a success. */
   private static final Pattern NEGATES =
       Pattern.compile(
-          "(^|[;&( ])! |(test|\\[) -z |grep( -\\w+)* -\\w*c|grep [^;]*\\|\\| (?!true)|\\bif"
-              + " [^;]*grep ");
+          "(^|[;&( ])! |(test|\\[) -z |grep [^;]*(\\|\\| (?!true)|;.*\\$\\?)|\\bif [^;]*grep ");
 
-  private static final Pattern COUNTS = Pattern.compile("\\| *wc\\b");
+  /**
+   * A count or a test may also rest on an absence, which matters if the result is known to lack
+   * things.
+   */
+  private static final Pattern MAY_NEGATE =
+      Pattern.compile("\\| *wc\\b|\\|\\| (?!true)|\\$\\?|\\bif ");
+
+  private static final Pattern COUNTS_MATCHES = Pattern.compile("grep( -\\w+)* -\\w*c");
+
   private static final Pattern GREP =
       Pattern.compile("grep(?: -\\w+)* (?:['\"]([^'\"]+)|([^\\s;&|)]+))");
   private static final Pattern ASSIGNED = Pattern.compile("(\\w+)=\"?(\\$\\(|`)");
@@ -76,10 +83,15 @@ final class GapRules {
   }
 
   /** Returns why a step proves nothing after a gap; empty if it does. */
-  Optional<String> whyItProvesNothing(Action.Command step, Gap gap) {
+  Optional<String> whyItProvesNothing(Action.Command step, String printed, Gap gap) {
     int exit = step.exit().orElse(0);
-    boolean counts = gap.isAtLeast(Gap.Effect.OMITS) && COUNTS.matcher(step.command()).find();
-    boolean infers = !gap.stops() && (counts || NEGATES.matcher(step.command()).find());
+    boolean lacksSome = gap.isAtLeast(Gap.Effect.OMITS);
+    boolean infers =
+        !gap.stops()
+            && (NEGATES.matcher(step.command()).find()
+                || (lacksSome && MAY_NEGATE.matcher(step.command()).find())
+                || (COUNTS_MATCHES.matcher(step.command()).find()
+                    && (lacksSome || printed.lines().anyMatch("0"::equals))));
     if (step.refused().isEmpty() && exit == 0 && step.lacks().isEmpty() && !infers) {
       return Optional.empty();
     } else if (!gap.isAtLeast(Gap.Effect.SKIPS)) {
@@ -91,7 +103,9 @@ final class GapRules {
                   : !names.hasOnlyKnownWords(text))
           .findFirst()
           .map(text ->
-              (counts ? "its count may be too low" : "it could not show \"" + text + "\"")
+              (step.lacks().contains(text)
+                      ? "it could not show \"" + text + "\""
+                      : "the real command may do otherwise")
                   + ", since "
                   + gap.sentence());
     }
@@ -107,9 +121,7 @@ final class GapRules {
                 + gap.sentence());
   }
 
-  /**
-   * Returns the texts whose absence a step claims. An error is about the last word of its command.
-   */
+  /** Returns the texts whose absence a step claims. Any other claim is about its last path. */
   private static List<String> subjects(Action.Command step) {
     List<String> searched =
         Stream.concat(
@@ -118,8 +130,14 @@ final class GapRules {
                     .results()
                     .map(found -> found.group(found.group(1) == null ? 2 : 1)))
             .toList();
-    return searched.isEmpty()
-        ? KnownNames.words(step.command()).toList().reversed().stream().limit(1).toList()
-        : searched;
+    List<String> words = List.of(step.command().strip().split("[\\s;'\"()]+", -1)).reversed();
+    return !searched.isEmpty()
+        ? searched
+        : Stream.concat(
+                words.stream().filter(word -> word.matches("[\\w.-]*/[\\w./-]+")),
+                words.stream().filter(word -> word.matches("\\$?\\w.*")))
+            .map(word -> word.replaceFirst(".*[/$]", ""))
+            .limit(1)
+            .toList();
   }
 }

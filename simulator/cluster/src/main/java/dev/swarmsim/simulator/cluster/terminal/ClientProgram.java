@@ -302,9 +302,9 @@ final class ClientProgram implements CommandConsole {
   }
 
   /** Turns the errors of the shell's files into those that a client expects. */
-  private static <T> T withFiles(Supplier<T> access) {
+  private <T> T withFiles(Supplier<T> access) {
     try {
-      return access.get();
+      return call.files().withoutGaps(access);
     } catch (FileAccessException | IllegalArgumentException denied) {
       throw new UncheckedIOException(
           denied.getMessage(), new IOException(denied.getMessage(), denied));

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -52,6 +53,7 @@ public final class FileTree {
   private final Set<String> written = new TreeSet<>();
 
   private FileStore files;
+  private boolean ignoresGaps;
   private int taken;
   private long room;
 
@@ -161,15 +163,33 @@ public final class FileTree {
     }
     if (presence == Presence.ABSENT) {
       Optional<Gap> gap = consult(path, Gap.Effect.MAY_OMIT);
-      if (shell.isTyped() && gap.filter(found -> found.isAtLeast(Gap.Effect.SKIPS)).isPresent()) {
+      if (!isInBoundDirectory(path)
+          && gap.filter(found -> found.isAtLeast(Gap.Effect.SKIPS)).isPresent()) {
         throw unknown(path, resolve(path) + " may exist, because " + gap.get().sentence());
       }
     }
     return presence == Presence.PRESENT;
   }
 
+  /** On a machine, a directory that a container has bound is mostly the user's own. */
+  private boolean isInBoundDirectory(String path) {
+    return shell.isOnMachine() && !UnixPaths.isIn(resolve(path), "/var/lib/docker");
+  }
+
+  /** Reads files for a client such as docker, whose output is not made of them. */
+  public <T> T withoutGaps(Supplier<T> access) {
+    ignoresGaps = true;
+    try {
+      return access.get();
+    } finally {
+      ignoresGaps = false;
+    }
+  }
+
   private Optional<Gap> gap(String whole) {
-    return files.gap(whole).or(() -> shell.context().system().gap(whole, shell.clock().nowNanos()));
+    return ignoresGaps
+        ? Optional.empty()
+        : files.gap(whole).or(() -> shell.context().system().gap(whole, shell.clock().nowNanos()));
   }
 
   /** Passes the gap of a line that has ended on to the files that it has written. */
@@ -272,7 +292,9 @@ public final class FileTree {
     shell.assuming().readFile(whole, text);
     // A server leaves the user's files alone, so only a mark of the file itself counts then.
     boolean isMarked = !gap(whole).equals(gap(FileTrees.parent(whole)));
-    var _ = consult(path, isMarked ? Gap.Effect.MAY_OMIT : Gap.Effect.SKIPS);
+    if (isMarked || text.isEmpty() || !isInBoundDirectory(path)) {
+      var _ = consult(path, isMarked ? Gap.Effect.MAY_OMIT : Gap.Effect.SKIPS);
+    }
     return Optional.of(text);
   }
 
@@ -327,7 +349,11 @@ public final class FileTree {
 
   /** Returns the sorted names in a directory that are simulated, or listed for its image. */
   public List<String> knownNames(String path) {
-    var _ = consult(path, Gap.Effect.MAY_OMIT);
+    Optional<Gap> gap =
+        consult(path, Gap.Effect.MAY_OMIT).filter(found -> found.isAtLeast(Gap.Effect.OMITS));
+    if (gap.isPresent() && !shell.isTyped() && shell.outputs().isCaptured()) {
+      throw unknown(path, gap.get().sentence());
+    }
     String prefix = UnixPaths.asDirectory(resolve(path));
     var entries = new ArrayList<>(files.paths(prefix));
     image().paths(prefix).stream().filter(entry -> isOfImage(resolve(entry))).forEach(entries::add);

@@ -164,7 +164,15 @@ final class ScriptFiles {
   ControlFlow options(List<String> words) {
     for (var rest = new ArrayDeque<>(words); !rest.isEmpty(); ) {
       String word = rest.remove();
-      if (!word.matches("[-+][eux]*o?|--")) {
+      if (word.matches("[-+][eux]*\r")) {
+        // The line end of Windows counts as a letter. Only bash continues after such an error.
+        shell.printError(
+            shell.isBash()
+                ? "bash: set: -\\r: invalid option\n"
+                : "sh: set: illegal option -\\r\n");
+        shell.ended(Shell.USAGE_ERROR);
+        return shell.isBash() ? ControlFlow.NEXT : ControlFlow.EXIT;
+      } else if (!word.matches("[-+][eux]*o?|--")) {
         return ControlFlow.UNKNOWN;
       }
       for (char letter : word.replaceFirst("^[-+]+", "").toCharArray()) {

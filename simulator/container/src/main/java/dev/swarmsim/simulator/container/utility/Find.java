@@ -19,6 +19,7 @@ final class Find {
 
   private final FileTree files;
   private final ChargedText text;
+  private Optional<String> invented = Optional.empty();
   private int minDepth;
   private int maxDepth = Integer.MAX_VALUE;
 
@@ -29,25 +30,19 @@ final class Find {
   }
 
   static int run(ProgramCall call) {
-    // Only the first test is sure to be no value of another one.
-    Optional<String> invented =
-        call.arguments().stream()
-            .filter(word -> word.startsWith("-"))
-            .findFirst()
-            .filter(word ->
-                word.matches("-(?!newer)[a-z]+")
-                    && RealOptions.rejection("find", Toolset.GNU, "-" + word).isPresent());
-    if (invented.isPresent()) {
-      call.fail(
-          call.wording("unknown predicate `%s'", "unrecognized: %s").formatted(invented.get()));
-      return call.isGnu() ? 1 : call.misused("");
-    }
+
     var find = new Find(call);
     List<String> starts =
         call.arguments().stream().takeWhile(word -> !word.matches("-.+|[!(]")).toList();
     Predicate<String> tests =
         find.expression(
             new ArrayDeque<>(call.arguments().subList(starts.size(), call.arguments().size())));
+    if (find.invented.isPresent()) {
+      call.fail(
+          call.wording("unknown predicate `%s'", "unrecognized: %s")
+              .formatted(find.invented.get()));
+      return call.isGnu() ? 1 : call.misused("");
+    }
     int status =
         Operands.each(
             call,
@@ -69,6 +64,10 @@ final class Find {
           words.element().matches("!|-not") && words.size() > 1 && words.remove() != null;
       String name = words.remove();
       if (name.equals("-print") && words.isEmpty() && !negated) {
+        break;
+      } else if (name.matches("-(?!newer)[a-z]+")
+          && RealOptions.rejection("find", Toolset.GNU, "-" + name).isPresent()) {
+        invented = Optional.of(name);
         break;
       }
       ToolOptions.require(

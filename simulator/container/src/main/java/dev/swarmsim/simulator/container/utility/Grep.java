@@ -63,6 +63,8 @@ final class Grep {
             || !grep.options.has("c")
             || grep.files.stream().noneMatch(path -> Operands.isDirectory(call, path)),
         "-c for a directory");
+    ToolOptions.require(
+        call.isGnu() || !grep.options.has("l") || !grep.options.has("c"), "-l with -c");
     int status = 0;
     // With -q, the first match ends the search.
     for (String file : grep.files.isEmpty() ? List.of("-") : grep.files) {

@@ -36,7 +36,7 @@ record LineResult(long status, String out, String err, String changes) {
         err.replace("Path does not exist", "No such file or directory")
             .replaceAll("line \\d+: ", "")
             .lines()
-            .filter(line -> line.matches("(?!Usage|or:|swarmsim)[\\w.\\[/-]+: .*|\\+ .*"))
+            .filter(line -> line.matches("(?!Usage|or:|Defaults:|swarmsim)[\\w.\\[/-]+: .*|\\+ .*"))
             .sorted()
             .collect(Collectors.joining("\n"));
     return new LineResult(

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
+import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.engine.EngineContainers;
@@ -14,6 +15,9 @@ import picocli.CommandLine.Command;
     description = "Block until one or more containers stop, then print their exit codes")
 final class WaitCommand extends Subcommand {
 
+  /** The exit code with which the terminal also ends at what is not simulated. */
+  private static final int NOT_SIMULATED = 125;
+
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
     return Futures.forEach(
@@ -24,12 +28,15 @@ final class WaitCommand extends Subcommand {
                 .lifecycle()
                 .end(reference, EngineContainers.Until.NOT_RUNNING)
                 .thenAccept(code -> {
-                  context.print(Integer.toString(code));
                   // A container with --rm is gone by now.
                   context.engine().containers().stream()
                       .filter(one -> one.name().equals(reference) || one.id().startsWith(reference))
                       .flatMap(one -> context.engine().gapOfExit(one.id()).stream())
-                      .forEach(context.streams()::lacks);
+                      .findFirst()
+                      .ifPresent(gap -> {
+                        throw DockerException.lacking(NOT_SIMULATED, "swarmsim: " + gap.sentence());
+                      });
+                  context.print(Integer.toString(code));
                 }));
   }
 }
