@@ -120,6 +120,11 @@ final class ContainerSystem implements SystemView {
   }
 
   @Override
+  public boolean isDetached() {
+    return isMain && !UnsupportedCommands.isAwaited(container.container());
+  }
+
+  @Override
   public long modifiedNanos(String path) {
     return container.modifiedNanos(path, startedNanos, isMain);
   }

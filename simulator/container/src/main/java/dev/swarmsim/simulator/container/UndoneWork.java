@@ -91,7 +91,9 @@ final class UndoneWork {
 
   private Gap skipped(String why) {
     return new Gap(
-        "a command in %s has not run in full: %s".formatted(image(), why), Gap.Effect.SKIPS);
+        "a command in %s has not run in full, and the real one may print and write more: %s"
+            .formatted(image(), why),
+        Gap.Effect.SKIPS);
   }
 
   /** Marks the volumes after a step of the main process, unless a user has seen it stop. */

@@ -227,10 +227,15 @@ class OmittedWorkTest {
           nginx # shell: docker logs box | grep -q GET; echo rc=$?, shows: rc=1 # UNDECIDED
           -p 80:80 nginx # shell: curl -so /dev/null -w '%{http_code}' localhost | grep -c 200, shows: "1" # HELD
           alpine uname # docker: wait box, shows: "127" # BROKEN
-          -v /root:/app node sh -c 'npm install && npm start'; echo FROM alpine > Dockerfile # shell: docker build ., lacks: Using cache # HELD
+          -v /root:/app node sh -c 'npm install && npm start'; echo FROM alpine > Dockerfile # shell: docker build . # HELD
           -v /root:/app node sh -c 'npm install && npm start'; echo a > mine # shell: cat mine, lacks: zzz # HELD
           -v /root:/app node sh -c 'npm install && npm start' # shell: test ! -e node_modules # UNDECIDED
           -v /root:/app node sh -c 'sleep 5; npm ci; echo zzz >> /app/log'; echo a > log # shell: cat log, lacks: zzz # UNDECIDED
+          -v vol:/var/lib/mysql mysql; docker run -d --name look -v vol:/d alpine sh -c 'ls /d | wc -l' # docker: logs look, shows: "0" # BROKEN
+          alpine uname # docker: ps -a, shows: Exited (127) # UNDECIDED
+          alpine uname # docker: inspect -f {{.State.ExitCode}} box, shows: "127" # UNDECIDED
+          -v /root:/app node sh -c 'npm ci && npm start'; sleep 9; printf 'FROM alpine\\nCOPY . /a' > Dockerfile; docker build -t im . # docker: run im ls /a, lacks: node_modules # UNDECIDED
+          -v /root:/app node sh -c 'npm ci && npm start'; sleep 9; docker rm -f box; mkdir new # shell: test ! -f new/zzz # HELD
           -v vol:/data node dump /data/note # docker: exec box ls /data, lacks: note # UNDECIDED
           """)
   void serverThatIsNotSimulatedCanLackOnlyWhatTheScenarioHasMade(

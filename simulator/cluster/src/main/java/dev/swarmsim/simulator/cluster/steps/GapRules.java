@@ -35,6 +35,7 @@ final class GapRules {
   private static final Pattern MAY_NEGATE =
       Pattern.compile("\\| *wc\\b|\\|\\| (?!true)|\\$\\?|\\bif ");
 
+  private static final Pattern EXIT_OF_GAP = Pattern.compile("(?<![\\w.])12[57](?![\\w.])");
   private static final Pattern COUNTS_MATCHES = Pattern.compile("grep( -\\w+)* -\\w*c");
 
   private static final Pattern GREP =
@@ -43,10 +44,17 @@ final class GapRules {
   private static final Pattern USED = Pattern.compile("\\$\\{?(\\w+)");
   private static final Pattern VARIABLE_OF_IMAGE = Pattern.compile("[A-Z][A-Z0-9]*_[A-Z0-9_]+=?");
 
+  private static final Pattern BUILT = Pattern.compile("\\bbuild .*(?:-t|--tag)[ =]([\\w./-]+)");
+  private static final Pattern NAMED = Pattern.compile("--name[ =]([\\w.-]+)");
+  private static final Pattern READS_IMAGE = Pattern.compile("\\b(run|exec|create) ");
+
   private final SimCluster cluster;
 
   /** The gaps of the variables in which steps have kept an output. */
   private final Map<String, Gap> ofVariables = new TreeMap<>();
+
+  /** The gaps of images that were built from an incomplete directory, and of their containers. */
+  private final Map<String, Gap> ofImages = new TreeMap<>();
 
   GapRules(SimCluster cluster) {
     this.cluster = cluster;
@@ -58,7 +66,7 @@ final class GapRules {
   Optional<Gap> ended(Action.Command step, Optional<Gap> reported) {
     Optional<Gap> gap =
         Stream.concat(
-                reported.stream(),
+                Stream.concat(reported.stream(), ofImage(step.command(), reported).stream()),
                 USED.matcher(step.command())
                     .results()
                     .map(used -> ofVariables.get(used.group(1)))
@@ -74,6 +82,26 @@ final class GapRules {
         inspectsVariables(step)
             ? Optional.of(new Gap("the real image may set more variables", Gap.Effect.OMITS))
             : Optional.empty());
+  }
+
+  private Optional<Gap> ofImage(String command, Optional<Gap> reported) {
+    BUILT
+        .matcher(command)
+        .results()
+        .forEach(built ->
+            ofImages.compute(
+                built.group(1),
+                (same, old) ->
+                    reported.filter(gap -> gap.effect() == Gap.Effect.SKIPS).orElse(null)));
+    Optional<Gap> used =
+        Stream.of(command.split("[\\s:]+", -1))
+            .map(ofImages::get)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .filter(any -> READS_IMAGE.matcher(command).find());
+    used.ifPresent(gap ->
+        NAMED.matcher(command).results().forEach(named -> ofImages.put(named.group(1), gap)));
+    return used;
   }
 
   private static boolean inspectsVariables(Action.Command step) {
@@ -92,7 +120,9 @@ final class GapRules {
                 || (lacksSome && MAY_NEGATE.matcher(step.command()).find())
                 || (COUNTS_MATCHES.matcher(step.command()).find()
                     && (lacksSome || printed.lines().anyMatch("0"::equals))));
-    if (step.refused().isEmpty() && exit == 0 && step.lacks().isEmpty() && !infers) {
+    if (!gap.stops() && lacksSome && step.shows().stream().anyMatch(EXIT_OF_GAP.asPredicate())) {
+      return Optional.of("the real command may do otherwise, since " + gap.sentence());
+    } else if (step.refused().isEmpty() && exit == 0 && step.lacks().isEmpty() && !infers) {
       return Optional.empty();
     } else if (!gap.isAtLeast(Gap.Effect.SKIPS)) {
       var names = new KnownNames(cluster, step);

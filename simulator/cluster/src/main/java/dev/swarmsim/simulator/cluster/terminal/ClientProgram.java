@@ -217,6 +217,9 @@ final class ClientProgram implements CommandConsole {
   @Override
   public List<String> list(String directory) {
     String prefix = UnixPaths.asDirectory(call.files().resolve(directory));
+    if (arguments.contains("build")) {
+      call.files().readsAllOf(directory);
+    }
     List<String> own =
         needFiles(() -> call.files().snapshot(directory)).keySet().stream()
             .filter(path -> path.startsWith(prefix) && !path.endsWith("/"))

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,6 +27,9 @@ public final class HostFiles {
    * The paths at and below which a real machine has more, with the gaps in the order of gravity.
    */
   private final SortedMap<String, List<Mark>> marks = new TreeMap<>();
+
+  /** The directories that were created when no container ran that could have written into them. */
+  private final Set<String> fresh = new TreeSet<>();
 
   private int generation;
 
@@ -101,6 +105,7 @@ public final class HostFiles {
       remote.get().server.mark(remote.get().onServer(path), gap, nowNanos);
       return;
     }
+    fresh.removeIf(directory -> UnixPaths.isIn(directory, path));
     List<Mark> known = marks.computeIfAbsent(path, first -> new ArrayList<>());
     if (known.isEmpty() || !known.getLast().gap().isAtLeast(gap.effect())) {
       known.add(new Mark(gap, nowNanos));
@@ -117,6 +122,9 @@ public final class HostFiles {
     for (String at = path; !marks.isEmpty() && !at.equals("/"); at = FileTrees.parent(at)) {
       for (Mark mark : marks.getOrDefault(at, List.of())) {
         gravest = mark.sinceNanos() <= atNanos ? mark.gap().after(gravest) : gravest;
+      }
+      if (fresh.contains(at)) {
+        break;
       }
     }
     return gravest;
@@ -142,10 +150,26 @@ public final class HostFiles {
         .ifPresentOrElse(
             remote -> remote.server.apply(change.withPath(remote.onServer(change.path())), remote),
             () -> files.apply(change));
-    if (change.kind() != FileChange.Kind.APPEND) {
-      marks.remove(change.path());
+    if (!marks.isEmpty()) {
+      unmark(change);
     }
     notifyWatchers(change, author);
+  }
+
+  /**
+   * A mark ends with the content of its file, and does not reach a directory that is made later.
+   */
+  private void unmark(FileChange change) {
+    String path = UnixPaths.resolve("/", change.path());
+    boolean isDirectory = change.path().endsWith("/");
+    if (change.kind() == FileChange.Kind.DELETE) {
+      marks.remove(path);
+      fresh.remove(path);
+    } else if (change.kind() == FileChange.Kind.WRITE && !isDirectory) {
+      marks.remove(path);
+    } else if (isDirectory && !isWatched()) {
+      fresh.add(path);
+    }
   }
 
   private void notifyWatchers(FileChange change, Consumer<FileChange> author) {
@@ -228,6 +252,7 @@ public final class HostFiles {
     files.removeAll(root);
     volumes.removeAll(root);
     marks.keySet().removeIf(path -> UnixPaths.isIn(path, root));
+    fresh.removeIf(path -> UnixPaths.isIn(path, root));
     for (Remote remote : List.copyOf(remotes.values())) {
       if (UnixPaths.isIn(remote.mountPoint, root)) {
         remote.server.unwatch(remotes.remove(remote.mountPoint));

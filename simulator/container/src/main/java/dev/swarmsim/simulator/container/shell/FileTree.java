@@ -176,6 +176,13 @@ public final class FileTree {
     return shell.isOnMachine() && !UnixPaths.isIn(resolve(path), "/var/lib/docker");
   }
 
+  /**
+   * Records the gap of a directory into which a script that has not run in full may have written.
+   */
+  public void readsAllOf(String directory) {
+    var _ = consult(directory, Gap.Effect.SKIPS);
+  }
+
   /** Reads files for a client such as docker, whose output is not made of them. */
   public <T> T withoutGaps(Supplier<T> access) {
     ignoresGaps = true;
@@ -351,7 +358,10 @@ public final class FileTree {
   public List<String> knownNames(String path) {
     Optional<Gap> gap =
         consult(path, Gap.Effect.MAY_OMIT).filter(found -> found.isAtLeast(Gap.Effect.OMITS));
-    if (gap.isPresent() && !shell.isTyped() && shell.outputs().isCaptured()) {
+    // Nobody sees the gap of such a script, only what it concludes from the list.
+    if (gap.isPresent()
+        && shell.outputs().isCaptured()
+        && (!shell.isTyped() || shell.context().system().isDetached())) {
       throw unknown(path, gap.get().sentence());
     }
     String prefix = UnixPaths.asDirectory(resolve(path));

@@ -26,6 +26,11 @@ public interface SystemView {
     return Optional.empty();
   }
 
+  /** Returns whether the process is a main process for which no user waits. */
+  default boolean isDetached() {
+    return false;
+  }
+
   /** Returns whether an earlier process has removed a path. */
   default boolean wasRemoved(String path) {
     return false;

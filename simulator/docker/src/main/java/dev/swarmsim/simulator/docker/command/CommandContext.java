@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
 import dev.swarmsim.simulator.time.VirtualClock;
 import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Context of one running command: its daemon, clock, files, input and output. */
@@ -178,5 +179,12 @@ public final class CommandContext {
     engine()
         .gapOfLog(engine().lifecycle().find(reference).id())
         .ifPresent(gap -> streams().lacks(gap.with(Gap.Effect.OMITS)));
+  }
+
+  /** Returns the JSON of a container, and reports an exit code in it that comes from a gap. */
+  public Map<String, Object> inspect(String reference) {
+    var inspected = daemon().containers().inspect(reference);
+    listed(List.of(engine().lifecycle().find(reference)));
+    return inspected;
   }
 }

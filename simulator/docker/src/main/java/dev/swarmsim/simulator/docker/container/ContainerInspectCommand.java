@@ -13,6 +13,6 @@ import picocli.CommandLine.Command;
 final class ContainerInspectCommand extends InspectingCommand {
   @Override
   public CompletableFuture<Void> run(CommandContext context) {
-    return inspectLocal(context, reference -> context.daemon().containers().inspect(reference));
+    return inspectLocal(context, reference -> context.inspect(reference));
   }
 }

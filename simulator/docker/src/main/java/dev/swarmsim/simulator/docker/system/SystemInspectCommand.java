@@ -106,7 +106,7 @@ final class SystemInspectCommand extends InspectingCommand {
       CommandContext context, String kind, String reference) {
     Dockerd daemon = context.daemon();
     return switch (kind) {
-      case "container" -> CompletableFuture.completedFuture(daemon.containers().inspect(reference));
+      case "container" -> CompletableFuture.completedFuture(context.inspect(reference));
       case "image" ->
           CompletableFuture.completedFuture(ImageJson.inspected(daemon.images().local(reference)));
       case "network" -> daemon.networks().find(reference, "", false).thenApply(NodeNetworkJson::of);
