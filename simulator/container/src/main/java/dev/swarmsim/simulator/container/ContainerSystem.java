@@ -25,6 +25,7 @@ final class ContainerSystem implements SystemView {
   private final boolean isMain;
   private Toolset toolset;
   private ImageFiles imageFiles;
+  private MountTable mounts;
   private Set<String> removedByMain;
   private Optional<Gap> ofOwnFiles = Optional.empty();
   private long ofOwnFilesNanos = -1;
@@ -93,20 +94,17 @@ final class ContainerSystem implements SystemView {
 
   @Override
   public Optional<Gap> gap(String path, long atNanos) {
-    MountTable mounts = ProcessContexts.mounts(container.container());
+    mounts = mounts == null ? ProcessContexts.mounts(container.container()) : mounts;
     Optional<String> onHost = mounts.toHost(path);
+    ImageProgram program = container.program();
     if (onHost.isPresent()) {
       return container.hostFiles().gap(onHost.get(), atNanos);
-    } else if (container.program().hasAssumedLayers()
-        && "".equals(container.program().image().files().get(path))) {
+    } else if ("".equals(program.image().files().get(path)) && program.hasAssumedLayers()) {
       return Optional.of(
           new Gap(
               path + " may be the output of a program that the build has not run",
               Gap.Effect.SKIPS));
-    } else if (isMain
-        || mounts.isReadOnly(path)
-        || path.startsWith("/run/secrets")
-        || container.injectedFiles().containsKey(path)) {
+    } else if (isMain || mounts.isReadOnly(path) || path.startsWith("/run/secrets")) {
       return Optional.empty();
     } else if (ofOwnFilesNanos != container.ageNanos()) {
       ofOwnFilesNanos = container.ageNanos();
@@ -116,7 +114,8 @@ final class ContainerSystem implements SystemView {
         .undone()
         .ofFile(path)
         .flatMap(own -> own.after(ofOwnFiles))
-        .or(() -> ofOwnFiles);
+        .or(() -> ofOwnFiles)
+        .filter(any -> !container.injectedFiles().containsKey(path));
   }
 
   @Override

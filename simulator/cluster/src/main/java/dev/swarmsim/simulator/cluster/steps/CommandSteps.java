@@ -25,7 +25,7 @@ final class CommandSteps {
 
   private final StepContext context;
   private final Infrastructure infrastructure;
-  private final GapRules gaps;
+  private final StepGaps gaps = new StepGaps();
 
   private final Map<String, String> variables = new TreeMap<>();
 
@@ -55,7 +55,6 @@ final class CommandSteps {
   CommandSteps(StepContext context) {
     this.context = context;
     this.infrastructure = context.infrastructure();
-    this.gaps = new GapRules(context.cluster());
   }
 
   /** Starts to note the cluster's objects, if a step will test that one is gone. */
@@ -169,7 +168,8 @@ final class CommandSteps {
     boolean excused = verdict.mayFail() && exit.isPresent() && !step.expectsExit();
     Optional<Gap> gap = gaps.ended(step, clients.gap);
     Optional<String> ofGap =
-        gap.flatMap(found -> gaps.whyItProvesNothing(step, result.stdout(), found));
+        gap.flatMap(
+            found -> GapRules.whyItProvesNothing(context.cluster(), step, result.stdout(), found));
     Optional<String> inVain = ofGap.or(() -> whyLacksProvesNothing(step, node, result, clients));
     // The exit code and the output of a command that has stopped contradict no claim either.
     boolean stopped = ofGap.isPresent() && gap.orElseThrow().stops() && !excused;

@@ -4,12 +4,8 @@ import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.wording.Gap;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,83 +31,19 @@ final class GapRules {
   private static final Pattern MAY_NEGATE =
       Pattern.compile("\\| *wc\\b|\\|\\| (?!true)|\\$\\?|\\bif ");
 
+  /** The exit codes that a container gets at a gap, in a text such as "Exited (127)". */
   private static final Pattern EXIT_OF_GAP = Pattern.compile("(?<![\\w.])12[57](?![\\w.])");
+
   private static final Pattern COUNTS_MATCHES = Pattern.compile("grep( -\\w+)* -\\w*c");
 
   private static final Pattern GREP =
       Pattern.compile("grep(?: -\\w+)* (?:['\"]([^'\"]+)|([^\\s;&|)]+))");
-  private static final Pattern ASSIGNED = Pattern.compile("(\\w+)=\"?(\\$\\(|`)");
-  private static final Pattern USED = Pattern.compile("\\$\\{?(\\w+)");
-  private static final Pattern VARIABLE_OF_IMAGE = Pattern.compile("[A-Z][A-Z0-9]*_[A-Z0-9_]+=?");
 
-  private static final Pattern BUILT = Pattern.compile("\\bbuild .*(?:-t|--tag)[ =]([\\w./-]+)");
-  private static final Pattern NAMED = Pattern.compile("--name[ =]([\\w.-]+)");
-  private static final Pattern READS_IMAGE = Pattern.compile("\\b(run|exec|create) ");
-
-  private final SimCluster cluster;
-
-  /** The gaps of the variables in which steps have kept an output. */
-  private final Map<String, Gap> ofVariables = new TreeMap<>();
-
-  /** The gaps of images that were built from an incomplete directory, and of their containers. */
-  private final Map<String, Gap> ofImages = new TreeMap<>();
-
-  GapRules(SimCluster cluster) {
-    this.cluster = cluster;
-  }
-
-  /**
-   * Returns the gravest gap of a step that has ended, and keeps it for the variables that it sets.
-   */
-  Optional<Gap> ended(Action.Command step, Optional<Gap> reported) {
-    Optional<Gap> gap =
-        Stream.concat(
-                Stream.concat(reported.stream(), ofImage(step.command(), reported).stream()),
-                USED.matcher(step.command())
-                    .results()
-                    .map(used -> ofVariables.get(used.group(1)))
-                    .filter(Objects::nonNull))
-            .max(Comparator.comparing(Gap::effect));
-    Stream.concat(
-            step.as().stream(),
-            ASSIGNED.matcher(step.command()).results().map(found -> found.group(1)))
-        .forEach(name ->
-            ofVariables.compute(
-                name, (same, old) -> gap.filter(found -> !found.stops()).orElse(null)));
-    return gap.or(() ->
-        inspectsVariables(step)
-            ? Optional.of(new Gap("the real image may set more variables", Gap.Effect.OMITS))
-            : Optional.empty());
-  }
-
-  private Optional<Gap> ofImage(String command, Optional<Gap> reported) {
-    BUILT
-        .matcher(command)
-        .results()
-        .forEach(built ->
-            ofImages.compute(
-                built.group(1),
-                (same, old) ->
-                    reported.filter(gap -> gap.effect() == Gap.Effect.SKIPS).orElse(null)));
-    Optional<Gap> used =
-        Stream.of(command.split("[\\s:]+", -1))
-            .map(ofImages::get)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .filter(any -> READS_IMAGE.matcher(command).find());
-    used.ifPresent(gap ->
-        NAMED.matcher(command).results().forEach(named -> ofImages.put(named.group(1), gap)));
-    return used;
-  }
-
-  private static boolean inspectsVariables(Action.Command step) {
-    return (step.program() + " " + step.command())
-            .matches("(?s).*docker (container |image )?inspect .*")
-        && step.lacks().stream().anyMatch(VARIABLE_OF_IMAGE.asMatchPredicate());
-  }
+  private GapRules() {}
 
   /** Returns why a step proves nothing after a gap; empty if it does. */
-  Optional<String> whyItProvesNothing(Action.Command step, String printed, Gap gap) {
+  static Optional<String> whyItProvesNothing(
+      SimCluster cluster, Action.Command step, String printed, Gap gap) {
     int exit = step.exit().orElse(0);
     boolean lacksSome = gap.isAtLeast(Gap.Effect.OMITS);
     boolean infers =
