@@ -476,6 +476,7 @@ public final class FileTree {
       throw unknown(path, "the content of the image's file " + resolve(path) + " is not simulated");
     }
     if (shell.isTyped()
+        && !shell.context().mounts().isReadOnly(resolve(path))
         && !shell.context().identity().whoami().equals(Optional.of("root"))
         && !UnixPaths.isIn(resolve(path), "/tmp")) {
       shell.note(
