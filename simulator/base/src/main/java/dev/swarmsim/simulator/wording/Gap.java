@@ -15,7 +15,10 @@ public record Gap(String sentence, Effect effect) {
      * The result is right about what the user has made. A real server may add things of its own.
      */
     MAY_OMIT,
-    /** Like {@link #MAY_OMIT}, but the real result is known to have more, so the user is told. */
+    /**
+     * Like {@link #MAY_OMIT}, but the real result is known to have more, so the terminal prints a
+     * note.
+     */
     OMITS,
     /** The result lacks the work of a program that has not run, which may be anything. */
     SKIPS,

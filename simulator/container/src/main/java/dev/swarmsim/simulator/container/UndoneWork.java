@@ -18,9 +18,8 @@ import java.util.regex.Pattern;
 /**
  * What the programs of one container have left undone, because they are not simulated.
  *
- * <p>A user who waits for a command is told when it stops. Nobody watches a detached one, so its
- * gap is kept here, and in the volumes that it can write. Whoever reads the log or the files gets
- * it.
+ * <p>An attached client gets the gap of a command that stops. A detached command has no client, so
+ * its gap is stored here and in its writable volumes, for later readers of the log and the files.
  */
 final class UndoneWork {
   private static final Pattern REDIRECTION = Pattern.compile(">>? *(?!/dev/)([\\w./-]+)");

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * <p>An unknown program may be a server, so its container keeps running. A command that consists
  * only of short-lived utilities fails as under {@code docker exec}, because its user waits for the
- * exit. It warns if no user waits, unless the scenario defines the container's exits.
+ * exit. A detached container gets a warning, unless the scenario defines the container's exits.
  *
  * <p>In a task of a Swarm service, even a utility counts as a server, as the manual promises. An
  * imported swarm runs its commands, so a guessed exit would show a restart loop that it does not

@@ -48,7 +48,7 @@ class OmittedWorkTest {
   private static final List<String> OF_LOG =
       List.of("shell: LOGS, lacks: Linux", "shell: LOGS | grep -q Linux, exit: 1");
 
-  /** A way to start a script that nobody watches, and the claims that can follow it. */
+  /** A way to start a detached script, and the claims that can follow it. */
   record Start(String orchestrator, String line, List<String> claims) {
     Start(String orchestrator, String line, String exec, String logs, List<String> more) {
       this(

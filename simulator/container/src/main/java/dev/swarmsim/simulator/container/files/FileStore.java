@@ -46,7 +46,7 @@ public interface FileStore {
     return Optional.empty();
   }
 
-  /** Records such a gap for a file, until that is written anew. */
+  /** Records such a gap for a file, until the file is overwritten. */
   default void mark(String path, Gap gap) {}
 
   /** Returns whether a real directory has no other entries than those of {@link #paths}. */

@@ -358,7 +358,7 @@ public final class FileTree {
   public List<String> knownNames(String path) {
     Optional<Gap> gap =
         consult(path, Gap.Effect.MAY_OMIT).filter(found -> found.isAtLeast(Gap.Effect.OMITS));
-    // Nobody sees the gap of such a script, only what it concludes from the list.
+    // The log of a detached script would show a conclusion from the incomplete list.
     if (gap.isPresent()
         && shell.outputs().isCaptured()
         && (!shell.isTyped() || shell.context().system().isDetached())) {

@@ -26,7 +26,7 @@ public interface SystemView {
     return Optional.empty();
   }
 
-  /** Returns whether the process is a main process for which no user waits. */
+  /** Returns whether the process is the main process of a detached container. */
   default boolean isDetached() {
     return false;
   }
