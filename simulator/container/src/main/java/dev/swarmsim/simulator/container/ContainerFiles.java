@@ -12,8 +12,10 @@ import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.ImageConfig;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -129,7 +131,14 @@ public final class ContainerFiles {
         || FileTrees.below(files, path).keySet().stream().anyMatch(entry -> !entry.endsWith("/"))) {
       return false;
     }
-    ImageFiles listed = new ContainerSystem(processes, 0, true).imageFiles();
+    var system = new ContainerSystem(processes, 0, false);
+    if (system
+        .gap(path, host.nowNanos())
+        .filter(gap -> gap.isAtLeast(Gap.Effect.SKIPS))
+        .isPresent()) {
+      return true;
+    }
+    ImageFiles listed = system.imageFiles();
     boolean directory =
         FileTrees.isDirectory(files, path) || (listed.has(path) && !listed.isFile(path));
     String inside = directory ? FileTrees.asDirectory(path) + "*" : path;
@@ -138,5 +147,12 @@ public final class ContainerFiles {
           && !processes.wasDeleted(path, host.nowNanos());
     }
     return !ProgramRules.knowsFile(inside, mounts, processes.program());
+  }
+
+  /**
+   * Returns the gap of a script that has not run in full, and may have written any of its files.
+   */
+  public Optional<Gap> gap() {
+    return processes.undone().ofOwnFiles().filter(gap -> gap.isAtLeast(Gap.Effect.SKIPS));
   }
 }

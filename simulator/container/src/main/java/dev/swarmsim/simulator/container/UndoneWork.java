@@ -60,7 +60,7 @@ final class UndoneWork {
   /** Returns the gap of the files that are in no volume. */
   Optional<Gap> ofOwnFiles() {
     // A well-known server keeps its data in the directories that are not listed as complete.
-    return processes.program().runsWellKnownDefault()
+    return processes.program().runsWellKnownDefault() || processes.container().startedAtNanos() == 0
         ? past
         : ofMain(processes.main()).flatMap(gap -> gap.after(past)).or(() -> past);
   }

@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.engine.LocalImage;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.image.ImageConfig;
 import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -141,5 +142,10 @@ public final class NodeContent implements EngineContent {
   @Override
   public boolean isUnknown(Container container, String path) {
     return filesOf(container).isUnknown(path);
+  }
+
+  @Override
+  public Optional<Gap> gapOfFiles(Container container) {
+    return filesOf(container).gap();
   }
 }

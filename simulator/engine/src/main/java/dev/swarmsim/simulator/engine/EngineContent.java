@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.engine;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,5 +69,10 @@ public interface EngineContent {
    */
   default boolean isUnknown(Container container, String path) {
     return false;
+  }
+
+  /** Returns why the real container may have other files. Internal: not a supported API. */
+  default Optional<Gap> gapOfFiles(Container container) {
+    return Optional.empty();
   }
 }

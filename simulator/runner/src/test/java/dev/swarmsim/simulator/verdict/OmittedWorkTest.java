@@ -236,6 +236,9 @@ class OmittedWorkTest {
           alpine uname # docker: inspect -f {{.State.ExitCode}} box, shows: "127" # UNDECIDED
           -v /root:/app node sh -c 'npm ci && npm start'; sleep 9; printf 'FROM alpine\\nCOPY . /a' > Dockerfile; docker build -t im . # docker: run im ls /a, lacks: node_modules # UNDECIDED
           -v /root:/app node sh -c 'npm ci && npm start'; sleep 9; docker rm -f box; mkdir new # shell: test ! -f new/zzz # HELD
+          alpine sh -c 'uname; touch /tmp/done; sleep 1d' # docker: cp box:/tmp/done ., refused: Could not find # UNDECIDED
+          alpine sh -c 'uname; touch /tmp/done; sleep 1d'; sleep 3; docker commit box im:1 # docker: run im:1 ls /tmp, lacks: done # UNDECIDED
+          alpine sh -c 'touch /tmp/a; sleep 1d'; sleep 3; docker commit box im # docker: run im ls /tmp, lacks: done # HELD
           -v vol:/data node dump /data/note # docker: exec box ls /data, lacks: note # UNDECIDED
           """)
   void serverThatIsNotSimulatedCanLackOnlyWhatTheScenarioHasMade(

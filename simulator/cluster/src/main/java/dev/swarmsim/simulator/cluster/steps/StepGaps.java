@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 final class StepGaps {
   private static final Pattern ASSIGNED = Pattern.compile("(\\w+)=\"?(?:\\$\\(|`)");
   private static final Pattern USED = Pattern.compile("\\$\\{?(\\w+)");
-  private static final Pattern BUILT = Pattern.compile("\\bbuild .*(?:-t|--tag)[ =]([\\w./-]+)");
+  private static final Pattern BUILT =
+      Pattern.compile("\\b(?:build .*(?:-t|--tag)[ =]|commit [^;&|\\n]* )([\\w./-]+)");
   private static final Pattern NAMED = Pattern.compile("--name[ =]([\\w.-]+)");
   private static final Pattern READS_IMAGE = Pattern.compile("\\b(run|exec|create) ");
   private static final Pattern INSPECTS = Pattern.compile("docker (container |image )?inspect ");
@@ -24,7 +25,9 @@ final class StepGaps {
 
   private final Map<String, Gap> ofVariables = new TreeMap<>();
 
-  /** The gaps of images that were built from an incomplete directory, and of their containers. */
+  /**
+   * The gaps of images that were built or committed from incomplete files, and of their containers.
+   */
   private final Map<String, Gap> ofImages = new TreeMap<>();
 
   /** Returns the gravest gap of a step that has ended, and keeps it for what the step has made. */

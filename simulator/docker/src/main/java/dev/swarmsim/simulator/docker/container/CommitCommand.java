@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.docker.container;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
+import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.image.ImageConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,8 @@ final class CommitCommand extends Subcommand {
                 ImageConfig.EMPTY.withAuthor(author),
                 changes,
                 message));
+    Container container = context.engine().lifecycle().find(arguments().getFirst());
+    context.engine().content().gapOfFiles(container).ifPresent(context.streams()::lacks);
     return Futures.done();
   }
 }
