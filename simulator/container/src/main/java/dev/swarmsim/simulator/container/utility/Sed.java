@@ -57,6 +57,11 @@ final class Sed {
             "",
             (path, content) -> {
               if (backup.isEmpty() && !content.isEmpty()) {
+                // The real sed adds the missing line end only if more output follows.
+                ToolOptions.require(
+                    !open.get()
+                        || !(options.has("n") || text.matches("(?s).*[dq]\\s*([;}\\n].*)?")),
+                    "leaving out lines after a file without a line end");
                 all.add(open.getAndSet(!content.endsWith("\n")) ? "\n" : "")
                     .add(ProgramCall.requireText(content));
               } else if (backup.isPresent()) {
