@@ -129,8 +129,8 @@ public final class KubeadmNode implements PlaneContainers.Machine, EtcdPod.Manif
     }
     if (isControlPlane()) {
       infrastructure.addFinding(
-          "%s has lost its manifests and the data of etcd; it can run kubeadm join --control-plane once etcd no longer lists its old member"
-              .formatted(files.machine()));
+          "%s has lost its manifests and the data of etcd".formatted(files.machine()),
+          "it can run kubeadm join --control-plane once etcd no longer lists its old member");
     }
   }
 

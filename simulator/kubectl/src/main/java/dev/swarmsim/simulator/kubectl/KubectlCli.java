@@ -147,7 +147,7 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
           Findings.NONE);
     } catch (KubectlException rejected) {
       rejected.gap().ifPresent(console::lacks);
-      console.printError(MissingCommands.withAdvice(rejected));
+      console.printError(MissingCommands.withAdvice(rejected, infrastructure.allowsAdvice()));
       return ended(rejected.exitCode(), "");
     }
   }

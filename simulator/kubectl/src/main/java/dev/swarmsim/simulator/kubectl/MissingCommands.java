@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.kubernetes.object.Tree;
+import java.util.Optional;
 
 /** What to do in a machine's shell in place of the commands that only the real kubectl has. */
 final class MissingCommands {
@@ -27,19 +28,19 @@ final class MissingCommands {
 
   private MissingCommands() {}
 
-  /** Returns the text of an error, with a line of advice if it rejects such a command. */
-  static String withAdvice(KubectlException error) {
-    for (String names : ADVICE.keys()) {
-      if (error.getMessage().matches("(?s)[^`]* the command `(" + names + ")`.*")) {
-        // The API server has no ephemeral containers, so the real kubectl cannot debug a pod
-        // either.
-        String text =
-            names.equals("debug")
-                ? error.alone().replaceFirst("; use the real .*", "")
-                : error.alone();
-        return text + ADVICE.value(names) + "\n";
-      }
-    }
-    return error.alone();
+  /**
+   * Returns the text of an error, with a line of advice if it rejects such a command.
+   *
+   * @param mayServe whether the user could turn to the real kubectl, which a student cannot
+   */
+  static String withAdvice(KubectlException error, boolean mayServe) {
+    Optional<String> names =
+        ADVICE.keys().stream()
+            .filter(one -> error.getMessage().matches("(?s)[^`]* the command `(" + one + ")`.*"))
+            .findFirst();
+    // The API server has no ephemeral containers, so the real kubectl cannot debug a pod either.
+    boolean needsReal = mayServe && !names.equals(Optional.of("debug"));
+    String text = needsReal ? error.alone() : error.alone().replaceFirst("; use the real .*", "");
+    return text + names.map(one -> ADVICE.value(one) + "\n").orElse("");
   }
 }

@@ -39,6 +39,7 @@ public final class Infrastructure implements VirtualClock {
   private final List<String> names;
   private MachineSoftware software;
   private Throwable failure;
+  private boolean allowsAdvice = true;
 
   /** Creates machines that are off and have no software. */
   public Infrastructure(InfrastructurePlan plan) {
@@ -252,6 +253,35 @@ public final class Infrastructure implements VirtualClock {
   public void addFinding(String finding) {
     findings.add(finding);
     log(finding);
+  }
+
+  /**
+   * Like {@link #addFinding(String)}, followed by what to do if that is {@linkplain #allowsAdvice
+   * allowed}.
+   */
+  public void addFinding(String finding, String advice) {
+    addFinding(withAdvice(finding, advice));
+  }
+
+  /**
+   * Returns a remark of the simulator, and after it what to do, if that is {@linkplain
+   * #allowsAdvice allowed}.
+   */
+  public String withAdvice(String remark, String advice) {
+    return allowsAdvice ? remark + "; " + advice : remark;
+  }
+
+  /** Returns whether the simulator's remarks may say what to do, besides how it differs. */
+  public boolean allowsAdvice() {
+    return allowsAdvice;
+  }
+
+  /**
+   * Holds back all further advice. In an exercise it would be a hint that the answer does not
+   * count.
+   */
+  public void holdBackAdvice() {
+    allowsAdvice = false;
   }
 
   public List<String> findings() {

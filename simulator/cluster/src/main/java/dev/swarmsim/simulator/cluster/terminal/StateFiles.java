@@ -25,8 +25,9 @@ final class StateFiles implements FileStore {
   private static final String CONTENT = StateDirectory.CONTENT;
 
   private static final String RESTORED =
-      "swarmsim: unlike in Docker, a restored manager never rejoins other managers; after its"
-          + " start, unless it has autolock, type: docker swarm init --force-new-cluster\n";
+      "swarmsim: unlike in Docker, a restored manager never rejoins other managers";
+  private static final String AFTER_RESTORE =
+      "after its start, unless it has autolock, type: docker swarm init --force-new-cluster";
 
   /** Each backup holds a Raft log, so only this many names are used for a machine. */
   private static final int MAX_BACKUPS = 50;
@@ -90,7 +91,11 @@ final class StateFiles implements FileStore {
     } else if (copy.isPresent() && directory.files().isEmpty() && isWhole(files.get().keySet())) {
       inject(machine, "restore", copy.get());
       if (directory.isOutdated()) {
-        machine.line().write(RESTORED, true);
+        machine
+            .line()
+            .write(
+                machine.cluster().infrastructure().withAdvice(RESTORED, AFTER_RESTORE) + "\n",
+                true);
       }
     } else if (directory.files().isEmpty()) {
       throw new IllegalArgumentException(

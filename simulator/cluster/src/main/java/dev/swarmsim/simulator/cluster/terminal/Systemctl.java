@@ -155,7 +155,11 @@ final class Systemctl {
         asks
             ? "Unit %s.service could not be found.\n".formatted(unit)
             : "Failed to %1$s %2$s.service: Unit %2$s.service not found.\n".formatted(verb, unit));
-    call.note("%s is a static pod; see crictl ps, and /etc/kubernetes/manifests".formatted(unit));
+    call.note(
+        machine
+            .cluster()
+            .infrastructure()
+            .withAdvice(unit + " is a static pod", "see crictl ps, and /etc/kubernetes/manifests"));
     return asks ? NO_UNIT : NOT_INSTALLED;
   }
 

@@ -367,8 +367,8 @@ public final class EtcdPod {
     try {
       if (flags.isEmpty()) {
         infrastructure.addFinding(
-            "etcd on %s has lost its data, and stays down; remove its member with etcdctl, and run kubeadm join --control-plane"
-                .formatted(machine));
+            "etcd on %s has lost its data, and stays down".formatted(machine),
+            "remove its member with etcdctl, and run kubeadm join --control-plane");
       } else {
         DataDirectory data = prepare(flags.get());
         if (!lastStarted.equals(Optional.of(data))) {

@@ -380,8 +380,9 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
     }
     if (!server.isStale()) {
       infrastructure.addFinding(
-          "the API server on %s has not noticed %s: its lists and watches keep what was given up, and miss all changes up to revision %d; restart it"
-              .formatted(name, history.origin(), revision()));
+          "the API server on %s has not noticed %s: its lists and watches keep what was given up, and miss all changes up to revision %d"
+              .formatted(name, history.origin(), revision()),
+          "restart it");
       watches.forEach((client, open) ->
           open.keySet().forEach(id -> port.send(client, new KubeMessage.Waiting(id))));
     }
@@ -480,8 +481,9 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
       misled.put(client, new MisledWatch(id, known));
       if (events.isFirstWarning(client, history)) {
         infrastructure.addFinding(
-            "the %s has not noticed %s: it acts on what was given up, and misses all changes up to revision %d; restart it"
-                .formatted(MessagePort.programAt(client), history.origin(), known));
+            "the %s has not noticed %s: it acts on what was given up, and misses all changes up to revision %d"
+                .formatted(MessagePort.programAt(client), history.origin(), known),
+            "restart it");
       }
       return subscribe(filter, known, send, expired);
     }

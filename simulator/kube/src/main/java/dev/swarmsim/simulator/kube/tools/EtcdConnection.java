@@ -237,7 +237,7 @@ record EtcdConnection(
                         + error
                         + "\"")
                 .build()));
-    run.note(ClientCertificates.ADVICE);
+    run.advise(ClientCertificates.ADVICE);
   }
 
   private void dial(

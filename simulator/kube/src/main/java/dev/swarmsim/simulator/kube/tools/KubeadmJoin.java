@@ -128,7 +128,7 @@ final class KubeadmJoin {
     if (!errors.isEmpty()) {
       run.warn("[preflight] Some fatal errors occurred:");
       errors.forEach(error -> run.warn("\t[ERROR " + error));
-      run.note(
+      run.advise(
           "run kubeadm reset --force first"
               + (node.etcdPod().group().isEmpty()
                       && node.etcdPod().copiesOfCluster().findAny().isEmpty()

@@ -69,7 +69,7 @@ final class KubeadmReset {
                         cluster.etcd().read().thenCompose(member -> remove(run, cluster, member)))))
         .exceptionally(failure -> {
           run.warn("[reset] " + ToolException.message(failure));
-          run.note(
+          run.advise(
               "if etcd still lists the member of %s, remove it with etcdctl"
                   .formatted(run.machine()));
           return null;

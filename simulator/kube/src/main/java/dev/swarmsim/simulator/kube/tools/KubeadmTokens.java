@@ -147,7 +147,7 @@ record KubeadmTokens(ToolRun run, KubeadmClient cluster) {
     if (!run.checksCredentials()) {
       return;
     } else if (!token().matches("[a-z0-9]{6}\\.[a-z0-9]{16}")) {
-      run.note(
+      run.advise(
           "on a control plane, kubeadm token create --print-join-command prints the whole command");
       throw new ToolException(
           "discovery.bootstrapToken.token: Invalid value: \"%s\": the bootstrap token is invalid"
@@ -213,7 +213,7 @@ record KubeadmTokens(ToolRun run, KubeadmClient cluster) {
             .files()
             .read(Credentials.DIRECTORY + name)
             .isEmpty()) {
-          run.note(
+          run.advise(
               "add --certificate-key, with the key that kubeadm init phase upload-certs"
                   + " --upload-certs prints on a control plane");
           throw new ToolException(

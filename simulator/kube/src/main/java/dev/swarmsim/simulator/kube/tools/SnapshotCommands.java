@@ -43,8 +43,11 @@ final class SnapshotCommands {
           .console()
           .ifPresent(console ->
               console.printError(
-                  "swarmsim: this waits forever, as the real one does; "
-                      + ClientCertificates.ADVICE
+                  "swarmsim: "
+                      + run.cluster()
+                          .infrastructure()
+                          .withAdvice(
+                              "this waits forever, as the real one does", ClientCertificates.ADVICE)
                       + "\n"));
       return new CompletableFuture<>();
     }
@@ -144,7 +147,7 @@ final class SnapshotCommands {
       members.values().forEach(url -> MemberCommands.noteIfUnreachable(run, url));
     }
     if (bump == 0 && run.checksCredentials()) {
-      run.note(
+      run.advise(
           "without --bump-revision and --mark-compacted, lists stay outdated after a restore. Once"
               + " etcd runs on this directory, restart the control plane with crictl stop $(crictl"
               + " ps -q --name kube-), and then each kubelet");
@@ -171,7 +174,7 @@ final class SnapshotCommands {
                     .map(saved -> new EtcdFiles.Database(saved, true)));
     List<String> saved = run.etcd().snapshots().names();
     if (copy.isEmpty() && !saved.isEmpty()) {
-      run.note("the saved snapshots are: " + String.join(", ", saved));
+      run.advise("the saved snapshots are: " + String.join(", ", saved));
     }
     return copy.orElseThrow(
         () -> new ToolException("open %s: no such file or directory".formatted(path)));

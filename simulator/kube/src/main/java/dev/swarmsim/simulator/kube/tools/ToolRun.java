@@ -85,6 +85,13 @@ final class ToolRun {
     warn("swarmsim: " + text);
   }
 
+  /** Prints what to do, where the real program would not. An exercise holds that back. */
+  void advise(String text) {
+    if (cluster.infrastructure().allowsAdvice()) {
+      note(text);
+    }
+  }
+
   /** Returns a future that completes after a time, unless the command has ended by then. */
   CompletableFuture<Void> sleep(long nanos) {
     var slept = new CompletableFuture<Void>();
