@@ -13,9 +13,9 @@ exercise:
   goals:
     - {text: One more manager may fail, if: reachable(managers) - 1 >= quorum(managers)}
     - {text: No dead machine counts as a manager, if: up(managers) == managers}
-    - {text: The swarm accepts changes, if: writable}
     - {text: The swarm never loses its quorum, always: reachable(managers) >= quorum(managers)}
-    - {text: The shop never closes, always: running(shop) > 0}
+    - {text: The swarm is healthy, ends: healthy}
+    - {text: "Nothing is lost, recreated or changed", keeps: all}
   gone: [m4, m5]
   hints:
     - "`docker node ls` shows who counts as a manager. How many of five are a quorum, and how many run?"

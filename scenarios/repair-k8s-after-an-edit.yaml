@@ -15,8 +15,8 @@ exercise:
   goals:
     - {text: The cluster accepts changes, if: writable}
     - {text: The shop has three pods, if: ready(shop) == 3}
-    - {text: Its deployment is never lost, always: replicas(shop) >= 2}
-    - {text: The shop never closes, always: running(shop) > 0}
+    - {text: The cluster is healthy, ends: healthy}
+    - {text: "Nothing is lost, recreated or changed", keeps: all}
   hints:
     - Without the API, ask the machine itself. `crictl ps -a` lists the containers of cp1, and `crictl logs ID` shows why one has exited.
     - The programs are described in `/etc/kubernetes/manifests`. Compare the API server's address of etcd with the one in `etcd.yaml`, and correct it with `vi`.

@@ -16,6 +16,8 @@ exercise:
     - {text: n1 is a ready node, if: node(n1) == ready}
     - {text: cp3 is no longer a node, if: node(cp3) == none}
     - {text: etcd never loses its quorum, always: reachable(control-planes) >= quorum(control-planes)}
+    - {text: The cluster is healthy, ends: healthy}
+    - {text: "Nothing else is lost, recreated or changed", keeps: all}
   gone: [cp3]
   hints:
     - kubeadm asks every member of etcd for its health before a join, so the dead member must go first. Deleting the node does not remove it.

@@ -19,8 +19,8 @@ exercise:
     - {text: The cluster accepts changes, if: writable}
     - {text: "etcd has three members, and all of them run", if: control-planes == 3 and reachable(control-planes) == 3}
     - {text: cp2 and cp3 are no longer nodes, if: node(cp2) == none and node(cp3) == none}
-    - {text: The deployment of the shop is never lost, always: replicas(shop) == 2}
-    - {text: The shop never closes, always: running(shop) > 0}
+    - {text: The cluster is healthy, ends: healthy}
+    - {text: "Nothing else is lost, recreated or changed", keeps: all}
   gone: [cp2, cp3]
   hints:
     - Without a quorum, etcd cannot remove a member. Add the line `- --force-new-cluster` below `- etcd` in `/etc/kubernetes/manifests/etcd.yaml`, with `vi`. The kubelet needs a minute or two to restart etcd.

@@ -14,8 +14,9 @@ exercise:
     - {text: The swarm accepts changes, if: writable}
     - {text: "It has at least three managers, and all of them run", if: managers >= 3 and up(managers) == managers}
     - {text: m2 and m3 are no longer nodes, if: node(m2) == none and node(m3) == none}
-    - {text: The shop has its six replicas, if: running(shop) == 6}
-    - {text: The shop never closes, always: running(shop) > 0}
+    - {text: The swarm is healthy, ends: healthy}
+    - {text: "Nothing else is lost, recreated or changed", keeps: all}
+    - {text: The shop never closes, always: answers(8080) > 0}
   gone: [m2, m3]
   hints:
     - One of three managers is no quorum, so m1 cannot even remove the others. Read the error of `docker node ls`.

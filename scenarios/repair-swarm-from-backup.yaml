@@ -29,9 +29,9 @@ exercise:
   start: 150s
   goals:
     - {text: The swarm accepts changes, if: writable and role(m1) == manager}
-    - {text: Both workers are ready, if: node(w1) == ready and node(w2) == ready}
-    - {text: Both services exist with two replicas, if: replicas(shop) == 2 and replicas(orders) == 2}
     - {text: No container of `orders` is stopped or replaced; redis keeps the orders in memory, always: running(orders) == 2}
+    - {text: "Both services and both workers are back, as they were", keeps: all}
+    - {text: The swarm is healthy, ends: healthy}
   hints:
     - A new swarm from `docker swarm init` has no services, and the workers do not know it. You need the old one's `/var/lib/docker/swarm`.
     - A worker stops every container that its manager does not know. So which backup do you need? Copy it with `scp`.

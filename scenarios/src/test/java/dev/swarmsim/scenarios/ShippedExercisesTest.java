@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.lesson.Course;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ExerciseAttack;
 import dev.swarmsim.simulator.verdict.RunVerdict;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.ScenarioTests;
@@ -119,6 +120,21 @@ class ShippedExercisesTest {
         arguments(
             "repair-lost-managers",
             """
+            m1 docker swarm leave --force; docker swarm init; docker service create -d --name shop --replicas 6 nginx
+            m1 for n in n1 n2; do ssh $n docker swarm join --token $(docker swarm join-token -q manager) m1:2377; done
+            m1 for n in w1 w2 w3; do ssh $n docker swarm leave --force; done
+            """,
+            "service shop was deleted and created again"),
+        arguments(
+            "repair-k8s-after-an-edit",
+            "cp1 sed -i s/2397/2379/ /etc/kubernetes/manifests/kube-apiserver.yaml\n"
+                + SCALE.formatted(3)
+                + "cp1 kubectl patch deployment shop -p"
+                + " '{\"spec\":{\"template\":{\"spec\":{\"nodeName\":\"w1\"}}}}'",
+            "kube-scheduler does not run on cp1"),
+        arguments(
+            "repair-lost-managers",
+            """
             m1 for n in m1 w1 w2 w3; do ssh $n docker swarm leave --force; done; docker swarm init
             m1 for n in w1 w2; do ssh $n docker swarm join --token $(docker swarm join-token -q manager) m1:2377; done
             m1 docker service create --name shop --replicas 6 -p 8080:80 nginx
@@ -157,7 +173,7 @@ class ShippedExercisesTest {
             cp1 cd /etc/kubernetes/manifests; sed -i 's/2397/2379/; s/adress/address/' kube-a*.yaml kube-s*.yaml
             cp1 sleep 120; kubectl --kubeconfig ../super-admin.conf create deployment shop --image nginx --replicas 3
             """,
-            "never lost"),
+            "Nothing is lost"),
         arguments(
             "repair-k8s-dead-member",
             "cp1 kubectl delete node cp3\n" + JOIN_COMMAND + "cp1 ssh n1 $join",
@@ -197,7 +213,7 @@ class ShippedExercisesTest {
                 + " debug --image nginx\n"
                 + "cp1 sleep 300\n"
                 + SCALE.formatted(4),
-            "is back with its pod"),
+            "Nothing else is lost"),
         arguments(
             "repair-k8s-from-snapshot",
             RESTORE_ETCD.formatted("first.db --bump-revision 1000000 --mark-compacted")
@@ -238,6 +254,19 @@ class ShippedExercisesTest {
     List<String> failed = failed(run(name, lines));
 
     assertTrue(failed.stream().anyMatch(check -> check.contains(goal)), failed::toString);
+  }
+
+  @Tag("slow")
+  @Tag("every-sample")
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("dev.swarmsim.simulator.lesson.Course#exercises")
+  void noDamageCountsAsSolved(String name) {
+    ScenarioSpec file = ScenarioTests.readSpec(Path.of(name + ".yaml"));
+
+    ExerciseAttack attack = ExerciseAttack.of(file);
+
+    assertEquals(List.of(), attack.warnings());
+    assertEquals(List.of(), attack.descriptions(ExerciseAttack.Result.IMPOSSIBLE));
   }
 
   private static List<String> names(Stream<Arguments> cases) {

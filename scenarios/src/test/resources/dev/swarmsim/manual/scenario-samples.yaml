@@ -54,7 +54,12 @@ steps: [{at: 0s, crash: [m2, m3]}]
 exercise:
   title: Two down
   start: 1m
-  goals: [{text: It takes writes, if: writable}, {text: m1 stays up, always: up(m1)}]
+  goals:
+    - {text: It takes writes, if: writable}
+    - {text: m1 stays up, always: up(m1)}
+    - {text: It is healthy, ends: healthy, except: [m3]}
+    - {text: Nothing is lost, keeps: all}
+    - {text: m1 leads, docker: node ls, shows: [Leader], lacks: [Pause]}
   stays: 1m
   hints: [Count the votes.]
   cause: Two are off.

@@ -12,9 +12,12 @@ import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.cluster.exercise.ExerciseMatch;
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
 import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
@@ -31,6 +34,8 @@ import java.util.concurrent.CompletableFuture;
  *   <li>{@code GET /link?by=NAME&hints=2} in an exercise: the same, with the answer up to now. With
  *       {@code unsolved=true}, it has no answer
  *   <li>{@code GET /input}: the scenario and the requests with which a page can repeat the branch
+ *   <li>{@code POST /exercise} with a scenario: the {@link ExerciseMatch} of the open exercise with
+ *       it
  *   <li>{@code POST /problems} and {@code POST /verdict} with a scenario: see {@link
  *       ScenarioReview}
  * </ul>
@@ -66,6 +71,13 @@ final class WorkerRoutes implements HttpHandler {
       case "GET /input" -> {
         SessionWorld world = branches.select(request);
         yield world.live().enter(stage -> json(input(world)));
+      }
+      case "POST /exercise" -> {
+        ScenarioSpec open = branches.select(request).scenario();
+        ScenarioSpec own = review.requireRunnable("the site's exercise", request.body());
+        boolean comparable = open.exercise().isPresent() && own.exercise().isPresent();
+        ExerciseMatch match = comparable ? ExerciseMatch.of(open, own) : ExerciseMatch.OTHER_START;
+        yield CompletableFuture.completedFuture(json(Map.of("match", Prose.word(match))));
       }
       case "POST /problems" ->
           CompletableFuture.completedFuture(json(review.problems(request.body())));

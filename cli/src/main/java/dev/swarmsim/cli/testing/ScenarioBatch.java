@@ -4,6 +4,7 @@ import dev.swarmsim.cli.ci.Checkout;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.Version;
+import dev.swarmsim.cli.input.BuiltInScenarios;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.report.FollowUpCommands;
 import dev.swarmsim.cli.report.MachineReport;
@@ -23,6 +24,8 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
+import dev.swarmsim.simulator.verdict.ExerciseAttack;
 import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,7 +77,7 @@ final class ScenarioBatch {
     var outcomes = new ArrayList<Outcome>();
     for (Path file : files) {
 
-      Outcome outcome = run(file, printsLog(single), lines);
+      Outcome outcome = run(file, single, printsLog(single), lines);
       switch (outcome) {
         case Outcome.Ran ran when single -> report.whole(ran, verbose);
         case Outcome.Invalid invalid when single ->
@@ -104,7 +107,7 @@ final class ScenarioBatch {
     var brief = new TextReport(Paint.PLAIN, progress);
     var outcomes = new ArrayList<Outcome>();
     for (Path file : files) {
-      Outcome outcome = run(file, false, progress);
+      Outcome outcome = run(file, files.size() == 1, false, progress);
       brief.brief(outcome);
       outcomes.add(outcome);
       if (interruptedBefore(files, outcomes)) {
@@ -124,7 +127,7 @@ final class ScenarioBatch {
     return true;
   }
 
-  private Outcome run(Path file, boolean printsLog, Consumer<String> lines) {
+  private Outcome run(Path file, boolean single, boolean printsLog, Consumer<String> lines) {
     ScenarioSpec scenario;
     try {
       scenario = loader.readForRun(file);
@@ -165,6 +168,12 @@ final class ScenarioBatch {
     RunResult result = simulator.run(scenario, watched, log);
     long wallNanos = System.nanoTime() - beganNanos;
     printed.ifPresent(RunLog::end);
+    if (result.held()
+        && options.untilNanos().isEmpty()
+        && ExerciseAttack.appliesTo(scenario)
+        && (single || !isShipped(scenario))) {
+      result = attack(scenario, result, printsLog ? lines : _ -> {});
+    }
     tables.forEach(new TextReport(paint, lines)::table);
     // A failure that the scenario expects is explained only in the log and the HTML report.
     // The steps of an exercise are meant to break the cluster, so they explain no missed goal.
@@ -183,6 +192,47 @@ final class ScenarioBatch {
         followUp(file, result, scenario.exercise().isEmpty()),
         wallNanos,
         explanations);
+  }
+
+  /** The build has attacked the shipped exercises, and that takes longer than all their runs. */
+  private boolean isShipped(ScenarioSpec scenario) {
+    Optional<String> text = BuiltInScenarios.text(scenario.name());
+    try {
+      return text.isPresent()
+          && ScenarioWriter.write(simulator.reader().read(scenario.name(), text.get()))
+              .equals(ScenarioWriter.write(scenario));
+    } catch (ScenarioException invalid) {
+      throw new IllegalStateException(invalid);
+    }
+  }
+
+  /** Adds a warning for each damage that still counts as solved. */
+  private RunResult attack(ScenarioSpec scenario, RunResult result, Consumer<String> lines) {
+    lines.accept("");
+    lines.accept("trying the solution together with each damage that a careless repair may leave");
+    var attack =
+        new ExerciseAttack(
+            ExerciseAttack.plan(scenario, RunSettings.DEFAULT.withSeed(result.seed()))
+                .parallelStream()
+                .filter(_ -> !context.interrupted().getAsBoolean())
+                .map(Supplier::get)
+                .toList());
+    if (context.interrupted().getAsBoolean()) {
+      return result;
+    }
+    attack.report(verbose).forEach(lines);
+    var findings = new ArrayList<>(result.findings());
+    findings.addAll(attack.warnings());
+    return new RunResult(
+        result.scenario(),
+        result.seed(),
+        result.held(),
+        result.traceHash(),
+        result.virtualNanos(),
+        result.events(),
+        result.checks(),
+        findings,
+        result.marks());
   }
 
   private FollowUpCommands followUp(Path file, RunResult result, boolean hasCause) {

@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.cluster.steps.StepVerdict;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import dev.swarmsim.simulator.time.Instants;
@@ -103,8 +104,13 @@ public final class LiveTask {
   private static Map<String, Object> goal(Scorecard.Standing standing) {
     String state = standing.met() ? "met" : standing.lostNanos().isPresent() ? "lost" : "open";
     JsonObject goal =
-        goal(standing.criterion().text(), state, standing.values())
-            .put("always", standing.criterion().always());
+        goal(standing.goal().text(), state, standing.values())
+            .put("always", standing.goal().always());
+    // The command of a reading goal, or a condition, could give the repair away.
+    if (!standing.met()
+        && (standing.goal() instanceof Goal.Healthy || standing.goal() instanceof Goal.Keeps)) {
+      goal.put("why", standing.values());
+    }
     standing.lostNanos().ifPresent(nanos -> goal.put("at", nanos / 1_000));
     return goal.build();
   }

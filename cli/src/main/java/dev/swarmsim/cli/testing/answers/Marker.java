@@ -2,12 +2,13 @@ package dev.swarmsim.cli.testing.answers;
 
 import dev.swarmsim.cli.input.ScenarioLink;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.exercise.ExerciseMatch;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
-import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import dev.swarmsim.simulator.verdict.ExerciseVerdict;
@@ -66,8 +67,9 @@ final class Marker {
     Optional<Exercise.Answer> answer = theirs.exercise().flatMap(Exercise::answer);
     if (theirs.exercise().isEmpty()) {
       return invalid("it has no exercise, but the scenario " + theirs.name());
-    } else if (!withoutExercise(theirs).equals(withoutExercise(scenario))
-        || theirs.exercise().get().startNanos() != exercise.startNanos()) {
+    }
+    ExerciseMatch match = ExerciseMatch.of(theirs, scenario);
+    if (match == ExerciseMatch.OTHER_START) {
       String why =
           theirs.name().equals(scenario.name())
               ? "it has another start than your exercise: another cluster, seed or steps"
@@ -77,7 +79,7 @@ final class Marker {
       return invalid("it is the link to the exercise itself, without an answer");
     }
     try {
-      return withRulesOf(theirs.exercise().get(), play(answer.get(), link, givesUp));
+      return withRemark(match, play(answer.get(), link, match, givesUp));
     } catch (RuntimeException | OutOfMemoryError | StackOverflowError failure) {
       // One student's commands must not cost the marks of all others.
       return new Mark(
@@ -92,42 +94,22 @@ final class Marker {
     return new Mark(Result.INVALID, Optional.empty(), Optional.empty(), List.of(why));
   }
 
-  /** Returns the part of a file that decides the start, in one spelling. */
-  private static String withoutExercise(ScenarioSpec file) {
-    return ScenarioWriter.write(
-        ScenarioSpec.on(file.cluster(), "start")
-            .seed(file.seed())
-            .settings(file.settings())
-            .network(file.network())
-            .disk(file.disk())
-            .clocks(file.clocks())
-            .containers(file.containers())
-            .files(file.files())
-            .steps(file.steps())
-            .build());
-  }
-
-  /** The teacher may reword the texts after handing an exercise out. */
-  private Mark withRulesOf(Exercise theirs, Mark mark) {
-    if (rules(theirs).equals(rules(exercise))) {
+  private static Mark withRemark(ExerciseMatch match, Mark mark) {
+    boolean isExplained = match == ExerciseMatch.EARLIER_GOALS && mark.result() == Result.PASSED;
+    if (match == ExerciseMatch.SAME || isExplained) {
       return mark;
     }
-    var remarks = new ArrayList<>(List.of("it has other goals or rules than your exercise"));
-    remarks.addAll(mark.remarks());
+    var remarks = new ArrayList<>(mark.remarks());
+    if (match == ExerciseMatch.EARLIER_GOALS) {
+      remarks.add("the student saw the goals of swarmsim 0.5.0, which demanded less than yours");
+      return new Mark(mark.result(), mark.answer(), mark.met(), remarks);
+    }
+    remarks.addFirst("it has other goals or rules than your exercise");
     return new Mark(Result.FAILED, mark.answer(), mark.met(), remarks);
   }
 
-  private static List<Object> rules(Exercise exercise) {
-    return List.of(
-        exercise.goals().stream()
-            .map(goal -> List.of(goal.always(), goal.condition().expression()))
-            .toList(),
-        exercise.staysNanos(),
-        exercise.faults(),
-        exercise.gone());
-  }
-
-  private Mark play(Exercise.Answer answer, ScenarioLink link, BooleanSupplier givesUp) {
+  private Mark play(
+      Exercise.Answer answer, ScenarioLink link, ExerciseMatch match, BooleanSupplier givesUp) {
     ScenarioSpec answered = scenario.with(exercise.answeredBy(answer));
     ScenarioRun run = ScenarioRun.open(answered, RunSettings.DEFAULT);
     Optional<String> hash = Optional.empty();
@@ -146,9 +128,9 @@ final class Marker {
     RunVerdict verdict = RunVerdict.of(answered, run.end());
     var met = new ArrayList<String>();
     var remarks = new ArrayList<String>();
-    List<Criterion> goals = exercise.goals();
+    List<Goal> goals = scenario.goals();
     for (RunVerdict.Entry entry : verdict.entries()) {
-      Optional<Criterion> goal =
+      Optional<Goal> goal =
           goals.stream()
               .filter(one -> ExerciseVerdict.title(one).equals(entry.check().name()))
               .findFirst();
@@ -159,10 +141,12 @@ final class Marker {
       }
     }
     if (link.hash().isPresent() && hash.isPresent() && !link.hash().equals(hash)) {
+      String version = link.by().orElse("unknown");
       remarks.add(
-          "this is not exactly the run that the student saw; the link was edited, or made with"
+          "this is not exactly the run that the student saw; the link was "
+              + (match == ExerciseMatch.EARLIER_GOALS ? "made with" : "edited, or made with")
               + " another version ("
-              + link.by().orElse("unknown")
+              + version
               + ")");
     }
     boolean passed = verdict.held() && met.size() == goals.size();
@@ -170,13 +154,19 @@ final class Marker {
     return new Mark(passed ? Result.PASSED : other, Optional.of(answer), Optional.of(met), remarks);
   }
 
-  private static String describe(RunVerdict.Entry entry, Optional<Criterion> goal) {
+  private static String describe(RunVerdict.Entry entry, Optional<Goal> goal) {
     if (!entry.failed()) {
       return "not judged: %s (%s)"
           .formatted(goal.orElseThrow().text(), entry.untested().orElse(""));
     }
     String time = VirtualTimes.clock(entry.check().timeNanos().orElseThrow());
-    return goal.map(one -> (one.always() ? "lost at " + time : "not met") + ": " + one.text())
+    return goal.map(one ->
+            (one.always() ? "lost at " + time : "not met")
+                + ": "
+                + one.text()
+                + (one instanceof Criterion || entry.check().detail().isEmpty()
+                    ? ""
+                    : " (" + entry.check().detail() + ")"))
         .orElseGet(() ->
             "\"%s\" failed at %s: %s"
                 .formatted(entry.check().name(), time, Prose.oneLine(entry.check().detail())));

@@ -108,7 +108,7 @@ public final class Marking {
     Marker.Mark mark = row.mark();
     Paint paint = sink.paint(context);
     String word = "%-10s".formatted(Prose.word(mark.result()));
-    String goals = Prose.count(exercise().goals().size(), "goal");
+    String goals = Prose.count(scenario.goals().size(), "goal");
     String figures =
         mark.answer()
             .map(answer ->
@@ -145,7 +145,7 @@ public final class Marking {
     return JsonOutput.text(
         JsonOutput.by(Version.build())
             .put("exercise", scenario.name())
-            .put("goals", exercise().goals().size())
+            .put("goals", scenario.goals().size())
             .put("answers", rows.stream().map(Marking::json).toList()));
   }
 

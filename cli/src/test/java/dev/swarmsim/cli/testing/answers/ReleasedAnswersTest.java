@@ -1,11 +1,13 @@
 package dev.swarmsim.cli.testing.answers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
+import dev.swarmsim.cli.input.BuiltInScenarios;
 import dev.swarmsim.cli.input.ScenarioLink;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.text.json.Json;
@@ -79,5 +81,29 @@ class ReleasedAnswersTest {
   })
   void answerToAShippedExerciseStillPasses(String name, int lines) {
     assertEquals(List.of("passed " + lines + " 0"), marks(name, "shipped/" + name + ".txt"));
+  }
+
+  @Test
+  void answerToEarlierGoalsIsMarkedByTheTeachersAndIsNotCalledEdited(@TempDir Path directory)
+      throws IOException {
+    String name = "repair-dead-managers-count";
+    Path stricter = directory.resolve("stricter.yaml");
+    Files.writeString(
+        stricter,
+        BuiltInScenarios.text(name)
+            .orElseThrow()
+            .replace(
+                "  goals:\n",
+                "  goals:\n    - {text: m4 is removed, docker: node ls, lacks: m4}\n"));
+
+    String out =
+        shell
+            .type("run", stricter.toString(), "--answers", STORED + "/shipped/" + name + ".txt")
+            .out();
+
+    assertTrue(
+        out.contains("not met: m4 is removed") && out.contains("saw the goals of swarmsim 0.5.0"),
+        out);
+    assertFalse(out.contains("edited") || out.contains("other goals"), out);
   }
 }

@@ -103,6 +103,11 @@ public interface SimCluster {
     return Diagnosis.NONE;
   }
 
+  /** Returns what the goals of an exercise examine. Internal: not a supported API. */
+  default ClusterAudit audit() {
+    return ClusterAudit.NONE;
+  }
+
   /** Starts to draw its objects. Machines, Raft members and faults are drawn without it. */
   default ObjectDrawing drawOn(DiagramCanvas canvas) {
     return ObjectDrawing.NONE;

@@ -11,6 +11,7 @@ import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.Prose;
@@ -20,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Judges the answer to an exercise. Without one, it tests the exercise: its solution must solve it,
@@ -39,7 +42,7 @@ public final class ExerciseVerdict {
   private final EventQueue queue;
   private final List<Integer> numbers = new ArrayList<>();
   private Optional<ExercisePlay> play = Optional.empty();
-  private List<Criterion> metAtStart = List.of();
+  private List<Goal> metAtStart = List.of();
   private boolean handedIn;
   private boolean waited;
 
@@ -48,12 +51,12 @@ public final class ExerciseVerdict {
     this.exercise = exercise;
     this.ledger = ledger;
     this.queue = stage.cluster().infrastructure().queue();
-    exercise.goals().forEach(goal -> numbers.add(ledger.enter(title(goal), goal.line())));
+    stage.scenario().goals().forEach(goal -> numbers.add(ledger.enter(title(goal), goal.line())));
     queue.instants().atEndOf(exercise.startNanos(), this::start);
   }
 
   /** Returns the name of a goal's check. */
-  public static String title(Criterion goal) {
+  public static String title(Goal goal) {
     return GOAL + Prose.oneLine(goal.text());
   }
 
@@ -62,7 +65,7 @@ public final class ExerciseVerdict {
     metAtStart =
         play.get().goals().standings().stream()
             .filter(Scorecard.Standing::met)
-            .map(Scorecard.Standing::criterion)
+            .map(Scorecard.Standing::goal)
             .toList();
     for (String machine : exercise.gone()) {
       if (stage.cluster().infrastructure().machine(machine).powered()) {
@@ -118,7 +121,13 @@ public final class ExerciseVerdict {
     boolean tooShort =
         standings.stream().allMatch(Scorecard.Standing::met) && !play.get().isSolved();
     for (int i = 0; i < standings.size(); i++) {
-      if (!tried) {
+      Optional<String> unknown =
+          play.get()
+              .unknownException(standings.get(i).goal())
+              .filter(_ -> exercise.answer().isEmpty());
+      if (unknown.isPresent()) {
+        ledger.fail(numbers.get(i), stage.nowNanos(), unknown.get());
+      } else if (!tried) {
         ledger.decide(
             numbers.get(i),
             Outcome.UNDECIDED,
@@ -136,20 +145,30 @@ public final class ExerciseVerdict {
     }
   }
 
-  private void decide(int number, Scorecard.Standing goal, ConditionSubjects subjects) {
+  private void decide(int number, Scorecard.Standing standing, ConditionSubjects subjects) {
+    Goal goal = standing.goal();
+    String detail =
+        Stream.of(standing.values(), isGiven(goal) ? "it was met at the start already" : "")
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining("; "));
     ledger.decide(
         number,
-        goal.met() ? Outcome.HELD : Outcome.BROKEN,
-        goal.lostNanos().orElse(stage.nowNanos()),
-        goal.values() + (isGiven(goal.criterion()) ? "; it was met at the start already" : ""));
-    subjects
-        .missingIn(goal.criterion().condition())
-        .ifPresent(why ->
-            ledger.untested(number, stage.nowNanos(), UntestedCheck.Gap.SUBJECT, why, false));
+        standing.met() ? Outcome.HELD : Outcome.BROKEN,
+        standing.lostNanos().orElse(stage.nowNanos()),
+        detail);
+    if (goal instanceof Criterion criterion) {
+      subjects
+          .missingIn(criterion.condition())
+          .ifPresent(why ->
+              ledger.untested(number, stage.nowNanos(), UntestedCheck.Gap.SUBJECT, why, false));
+    }
   }
 
-  private boolean isGiven(Criterion goal) {
-    return !goal.always() && metAtStart.contains(goal) && exercise.answer().isEmpty();
+  private boolean isGiven(Goal goal) {
+    return !goal.always()
+        && !(goal instanceof Goal.Keeps)
+        && metAtStart.contains(goal)
+        && exercise.answer().isEmpty();
   }
 
   private void testWaiting(ScenarioSpec scenario) {
@@ -179,6 +198,11 @@ public final class ExerciseVerdict {
         solved || broken.isPresent() ? Outcome.BROKEN : Outcome.HELD,
         stage.nowNanos(),
         "without any command, %s at %s".formatted(result, time));
+  }
+
+  /** Returns the exercise from its start on; empty before that. */
+  Optional<ExercisePlay> play() {
+    return play;
   }
 
   private boolean wasSolved() {

@@ -95,7 +95,7 @@ public record RunVerdict(
     scenario.statedClaims().forEach(claim -> titles.add(claim.title()));
     if (scenario.exercise().isPresent()) {
       titles.add(ExerciseVerdict.NOT_BY_WAITING);
-      scenario.exercise().get().goals().forEach(goal -> titles.add(ExerciseVerdict.title(goal)));
+      scenario.goals().forEach(goal -> titles.add(ExerciseVerdict.title(goal)));
     }
     scenario.liveness().ifPresent(plan -> titles.add(ExpectedVerdict.LIVENESS));
     HistoryWatch.expected(scenario).map(HistoryWatch::title).ifPresent(titles::add);

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Internal: not a supported API.
  *
  * @param startNanos when the student takes over
+ * @param goals those that are conditions; {@link ScenarioSpec#goals} has all
  * @param staysNanos how long all goals must be met together
  * @param cause shown once it is solved; unless it is empty, the steps are hidden until then
  * @param faults the names of the faults that the student may type

@@ -34,6 +34,7 @@ public final class ScenarioSpec {
   private final ExpectedVerdict verdict;
   private final Limits limits;
   private final Optional<Exercise> exercise;
+  private final List<Goal> goals;
   private final Provisos provisos;
 
   private ScenarioSpec(Builder from) {
@@ -60,6 +61,7 @@ public final class ScenarioSpec {
     verdict = from.verdict;
     limits = from.limits;
     exercise = from.exercise;
+    goals = from.goals;
     provisos = from.provisos;
   }
 
@@ -245,13 +247,25 @@ public final class ScenarioSpec {
     return exercise;
   }
 
+  /** Returns all goals of its exercise. Internal: not a supported API. */
+  public List<Goal> goals() {
+    return goals;
+  }
+
   /**
    * Returns this scenario with another exercise, and with the end that this needs.
    *
    * <p>Internal: not a supported API.
    */
   public ScenarioSpec with(Exercise other) {
+    boolean sameGoals = exercise.filter(own -> own.goals().equals(other.goals())).isPresent();
+    return with(other, sameGoals ? goals : other.goals());
+  }
+
+  /** Like {@link #with(Exercise)}, with all its goals. Internal: not a supported API. */
+  public ScenarioSpec with(Exercise other, List<? extends Goal> all) {
     Builder builder = but();
+    builder.goals = List.copyOf(all);
     builder.exercise = Optional.of(other);
     return builder.endsNanos(builder.build().standardEndNanos()).build();
   }
@@ -332,6 +346,7 @@ public final class ScenarioSpec {
         verdict,
         limits,
         exercise,
+        goals,
         provisos);
   }
 
@@ -375,6 +390,7 @@ public final class ScenarioSpec {
     private ExpectedVerdict verdict = new ExpectedVerdict.Holds();
     private Limits limits = Limits.STANDARD;
     private Optional<Exercise> exercise = Optional.empty();
+    private List<Goal> goals = List.of();
     private Provisos provisos = Provisos.NONE;
 
     private Builder() {}
@@ -403,6 +419,7 @@ public final class ScenarioSpec {
       verdict = from.verdict;
       limits = from.limits;
       exercise = from.exercise;
+      goals = from.goals;
       provisos = from.provisos;
     }
 
@@ -429,21 +446,13 @@ public final class ScenarioSpec {
       return this;
     }
 
-    /**
-     * Sets {@link ScenarioSpec#servedNanos()}.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Sets {@link ScenarioSpec#servedNanos()}. Internal: not a supported API. */
     public Builder servedNanos(Optional<Long> value) {
       servedNanos = value;
       return this;
     }
 
-    /**
-     * Sets {@link ScenarioSpec#campaignSeeds()}.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Sets {@link ScenarioSpec#campaignSeeds()}. Internal: not a supported API. */
     public Builder campaignSeeds(Optional<SeedRange> value) {
       campaignSeeds = value;
       return this;
@@ -491,21 +500,13 @@ public final class ScenarioSpec {
       return this;
     }
 
-    /**
-     * Sets {@link ScenarioSpec#files()}.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Sets {@link ScenarioSpec#files()}. Internal: not a supported API. */
     public Builder files(ScenarioFiles value) {
       files = value;
       return this;
     }
 
-    /**
-     * Sets {@link ScenarioSpec#workload()}.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Sets {@link ScenarioSpec#workload()}. Internal: not a supported API. */
     public Builder workload(List<ClientsPlan> value) {
       workload = List.copyOf(value);
       return this;
@@ -517,21 +518,13 @@ public final class ScenarioSpec {
       return this;
     }
 
-    /**
-     * Sets {@link ScenarioSpec#swarm()}.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Sets {@link ScenarioSpec#swarm()}. Internal: not a supported API. */
     public Builder swarm(Optional<SwarmPlan> value) {
       swarm = value;
       return this;
     }
 
-    /**
-     * Sets {@link ScenarioSpec#liveness()}.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Sets {@link ScenarioSpec#liveness()}. Internal: not a supported API. */
     public Builder liveness(Optional<LivenessPlan> value) {
       liveness = value;
       return this;
@@ -549,11 +542,7 @@ public final class ScenarioSpec {
       return this;
     }
 
-    /**
-     * Sets {@link ScenarioSpec#seen()}.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Sets {@link ScenarioSpec#seen()}. Internal: not a supported API. */
     public Builder seen(List<SeenEffect> value) {
       seen = List.copyOf(value);
       return this;
@@ -569,21 +558,13 @@ public final class ScenarioSpec {
       return this;
     }
 
-    /**
-     * Sets {@link ScenarioSpec#verdict()}.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Sets {@link ScenarioSpec#verdict()}. Internal: not a supported API. */
     public Builder verdict(ExpectedVerdict value) {
       verdict = value;
       return this;
     }
 
-    /**
-     * Sets {@link ScenarioSpec#limits()}.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Sets {@link ScenarioSpec#limits()}. Internal: not a supported API. */
     public Builder limits(Limits value) {
       limits = value;
       return this;

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.CustomChecks;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
+import dev.swarmsim.simulator.cluster.ClusterAudit;
 import dev.swarmsim.simulator.cluster.ClusterContainers;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
@@ -251,6 +252,11 @@ public final class SwarmCluster implements SimCluster {
   @Override
   public boolean acceptsCommands(String node) {
     return world.engine(node).isPresent();
+  }
+
+  @Override
+  public ClusterAudit audit() {
+    return new SwarmAudit(world, facts);
   }
 
   @Override

@@ -2,11 +2,17 @@ package dev.swarmsim.simulator.cluster.evaluator;
 
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.scenario.Criterion;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.scenario.expression.Sample;
+import dev.swarmsim.simulator.time.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Follows the points of a lesson's step, or the goals of an exercise, from now on. A condition that
@@ -14,27 +20,73 @@ import java.util.OptionalLong;
  */
 public final class Scorecard {
   /**
-   * The present state of a criterion.
+   * The present state of a goal.
    *
    * @param lostNanos when one with {@code always} first failed; it can then never be met
-   * @param values its condition with the values of its facts, now or at that time
+   * @param values its condition with the values of its facts, now or at that time. For another goal
+   *     it is the reason why that is not met
    */
-  public record Standing(Criterion criterion, boolean met, OptionalLong lostNanos, String values) {}
+  public record Standing(Goal goal, boolean met, OptionalLong lostNanos, String values) {}
+
+  /** How often the goals without a condition are examined. Nothing reports all that they read. */
+  private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Facts facts;
   private final List<Watched> all = new ArrayList<>();
   private OptionalLong allMetSinceNanos = OptionalLong.empty();
   private long longestNanos;
+  private long nextPollNanos;
+  private boolean stopped;
 
   public Scorecard(SimCluster cluster, List<Criterion> criteria) {
+    this(
+        cluster,
+        criteria,
+        goal -> {
+          throw new IllegalStateException("no condition: " + goal);
+        });
+  }
+
+  /**
+   * Starts to follow goals of any kind.
+   *
+   * @param obstacles returns for a goal without a condition the source of why it is not met
+   */
+  public Scorecard(
+      SimCluster cluster,
+      List<? extends Goal> goals,
+      Function<Goal, Supplier<Optional<String>>> obstacles) {
     this.facts = cluster.facts();
-    criteria.forEach(criterion -> all.add(new Watched(criterion)));
-    all.forEach(
-        one -> one.watch = ConditionWatch.start(cluster, one.criterion.condition(), one::saw));
+    goals.forEach(goal -> all.add(new Watched(goal)));
+    var polled = new ArrayList<Runnable>();
+    for (Watched one : all) {
+      if (one.goal instanceof Criterion criterion) {
+        one.watch = Optional.of(ConditionWatch.start(cluster, criterion.condition(), one::saw));
+      } else {
+        Supplier<Optional<String>> obstacle = obstacles.apply(one.goal);
+        polled.add(() -> one.found(obstacle.get()));
+      }
+    }
+    if (!polled.isEmpty()) {
+      EventQueue queue = cluster.infrastructure().queue();
+      queue.instants().observe(() -> poll(queue, polled));
+    }
+  }
+
+  /**
+   * Polls at whole seconds, so a page and a run see the same, and without an event in the trace.
+   */
+  private boolean poll(EventQueue queue, List<Runnable> polled) {
+    if (queue.nowNanos() >= nextPollNanos) {
+      nextPollNanos = (queue.nowNanos() / POLL_NANOS + 1) * POLL_NANOS;
+      polled.forEach(Runnable::run);
+    }
+    queue.changes().expireAt(nextPollNanos);
+    return !stopped;
   }
 
   public List<Standing> standings() {
-    all.forEach(one -> one.watch.refresh());
+    all.forEach(one -> one.watch.ifPresent(ConditionWatch::refresh));
     return all.stream().map(Watched::standing).toList();
   }
 
@@ -56,7 +108,8 @@ public final class Scorecard {
   }
 
   public void stop() {
-    all.forEach(one -> one.watch.stop());
+    stopped = true;
+    all.forEach(one -> one.watch.ifPresent(ConditionWatch::stop));
   }
 
   private void changed() {
@@ -69,29 +122,42 @@ public final class Scorecard {
   }
 
   private final class Watched {
-    private final Criterion criterion;
-    private ConditionWatch watch;
+    private final Goal goal;
+    private Optional<ConditionWatch> watch = Optional.empty();
     private boolean met;
     private OptionalLong lostNanos = OptionalLong.empty();
-    private String lostValues = "";
 
-    Watched(Criterion criterion) {
-      this.criterion = criterion;
+    /** The values at its loss, or the reason of a goal without a condition. */
+    private String noted = "";
+
+    Watched(Goal goal) {
+      this.goal = goal;
     }
 
     boolean saw(Sample sample) {
       met = sample.is(true);
-      if (!met && criterion.always()) {
+      if (!met && goal.always()) {
+        noted = values();
         lostNanos = OptionalLong.of(facts.timeNanos());
-        lostValues = criterion.condition().explain(facts);
       }
       changed();
       return lostNanos.isEmpty();
     }
 
+    void found(Optional<String> obstacle) {
+      met = obstacle.isEmpty();
+      noted = obstacle.orElse("");
+      changed();
+    }
+
+    private String values() {
+      return goal instanceof Criterion criterion && lostNanos.isEmpty()
+          ? criterion.condition().explain(facts)
+          : noted;
+    }
+
     Standing standing() {
-      String values = lostNanos.isPresent() ? lostValues : criterion.condition().explain(facts);
-      return new Standing(criterion, met, lostNanos, values);
+      return new Standing(goal, met, lostNanos, values());
     }
   }
 }

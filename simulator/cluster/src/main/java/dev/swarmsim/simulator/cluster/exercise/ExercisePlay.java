@@ -6,17 +6,20 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 
 /** An exercise from its start on: its goals, its rules, and the lines that have been typed. */
 public final class ExercisePlay {
   private final SimStage stage;
   private final Exercise exercise;
+  private final StateGoals state;
   private final Scorecard goals;
   private final List<Exercise.Line> typed = new ArrayList<>();
 
@@ -29,8 +32,10 @@ public final class ExercisePlay {
   public ExercisePlay(SimStage stage, Exercise exercise) {
     this.stage = stage;
     this.exercise = exercise;
-    this.goals = new Scorecard(stage.cluster(), exercise.goals());
+    this.state = new StateGoals(stage.cluster(), exercise.gone());
+    this.goals = new Scorecard(stage.cluster(), stage.scenario().goals(), state::obstacleOf);
     stage.commands().terminal().restrict(new ExerciseRules(exercise, this::hidesCause));
+    stage.cluster().infrastructure().holdBackAdvice();
     exercise.answer().ifPresent(answer -> planned.addAll(answer.lines()));
     planNext();
   }
@@ -114,6 +119,11 @@ public final class ExercisePlay {
 
   public Scorecard goals() {
     return goals;
+  }
+
+  /** Returns the error for an exception of a goal that names nothing. */
+  public Optional<String> unknownException(Goal goal) {
+    return state.unknownException(goal);
   }
 
   /** Returns whether all goals are met, and have been for long enough. */

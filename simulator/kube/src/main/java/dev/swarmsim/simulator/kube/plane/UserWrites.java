@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Tells the changes that people have asked for from those that the cluster makes itself. */
-final class UserWrites {
+public final class UserWrites {
   private static final Set<ApiKind> ROUTINE =
       EnumSet.of(ApiKind.LEASE, ApiKind.EVENT, ApiKind.ENDPOINTS, ApiKind.ENDPOINT_SLICE);
 
@@ -32,6 +32,13 @@ final class UserWrites {
         && !settings(change.before()).equals(settings(change.after()));
   }
 
+  /** Returns whether a user has made an object, and not the cluster or a controller. */
+  public static boolean isOfUser(ApiKind kind, Tree object) {
+    return !ROUTINE.contains(kind)
+        && Owners.controller(object).isEmpty()
+        && !BUILT_IN.matcher(name(kind, object)).matches();
+  }
+
   static boolean isBuiltIn(CommittedChange change) {
     return BUILT_IN.matcher(name(change)).matches();
   }
@@ -48,8 +55,11 @@ final class UserWrites {
 
   /** Returns the kind and the name of the object, such as {@code deployment web}. */
   static String name(CommittedChange change) {
-    Tree object = change.object();
-    return change.kind().kind().toLowerCase(Locale.ROOT)
+    return name(change.kind(), change.object());
+  }
+
+  private static String name(ApiKind kind, Tree object) {
+    return kind.kind().toLowerCase(Locale.ROOT)
         + " "
         + (object.namespace().matches("|default") ? object.name() : object.key());
   }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.kube.plugin;
 
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.cluster.ClusterAudit;
 import dev.swarmsim.simulator.cluster.ClusterContainers;
 import dev.swarmsim.simulator.cluster.ClusterEvents;
 import dev.swarmsim.simulator.cluster.ClusterOption;
@@ -236,6 +237,11 @@ public final class KubeCluster implements SimCluster {
   @Override
   public boolean acceptsCommands(String node) {
     return software.node(node).apiServer().isPresent();
+  }
+
+  @Override
+  public ClusterAudit audit() {
+    return new KubeAudit(software);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.Step;
@@ -89,7 +90,7 @@ public final class DocumentValue {
     return scalars.text(node, name);
   }
 
-  /** Reads a goal of an exercise, or a point of a lesson. */
+  /** Reads a point of a lesson. */
   public Optional<Criterion> criterion() {
     if (!checkKeys("text", "if", "always")) {
       return Optional.empty();
@@ -102,6 +103,17 @@ public final class DocumentValue {
     return get(always ? "always" : "if")
         .flatMap(DocumentValue::condition)
         .map(condition -> new Criterion(text, condition, always, line()));
+  }
+
+  /** Reads a mapping with the command of a client, and with what it shows and lacks. */
+  Optional<Action.Command> command(String client) {
+    return section()
+        .flatMap(keys ->
+            actions.entries().stream()
+                .filter(entry -> entry.name().equals(client))
+                .findFirst()
+                .flatMap(entry -> actions.action(keys, entry)))
+        .map(Action.Command.class::cast);
   }
 
   /** Reads one of the given words. */

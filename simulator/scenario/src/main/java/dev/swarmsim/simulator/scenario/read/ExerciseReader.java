@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
@@ -37,7 +38,8 @@ final class ExerciseReader {
     this.problems = problems;
   }
 
-  Optional<Exercise> read(Section top, DocumentValue section) {
+  /** Returns the scenario with its exercise. */
+  Optional<ScenarioSpec> read(Section top, DocumentValue section) {
     if (!section.checkKeys(
         "title",
         "start",
@@ -61,18 +63,24 @@ final class ExerciseReader {
     }
     Optional<Long> start = section.need("start").flatMap(this::time);
     start.ifPresent(nanos -> checkStart(section.get("start").orElseThrow(), nanos));
-    return Optional.of(
+    List<Goal> goals =
+        section
+            .need("goals")
+            .map(list -> GoalReader.goals(list, scenario.orchestrator().client()))
+            .orElse(List.of());
+    var exercise =
         new Exercise(
             section.need("title").flatMap(DocumentValue::text).orElse(""),
             start.orElse(0L),
-            section.need("goals").map(ExerciseReader::goals).orElse(List.of()),
+            goals.stream().filter(Criterion.class::isInstance).map(Criterion.class::cast).toList(),
             section.get("stays").flatMap(this::time).orElse(Claim.STAYS_NANOS),
             texts(section, "hints"),
             section.get("cause").flatMap(DocumentValue::text).orElse(""),
             faults(section),
             gone(section),
             section.get("solution").map(this::solution).orElse(List.of()),
-            section.get("answer").flatMap(answer -> answer(answer, start.orElse(0L)))));
+            section.get("answer").flatMap(answer -> answer(answer, start.orElse(0L))));
+    return Optional.of(scenario.with(exercise, goals));
   }
 
   private boolean statesDefault(String key) {
@@ -99,20 +107,6 @@ final class ExerciseReader {
           "in an exercise, \"expect\" tests the steps, and must end by the start; use goals for the"
               + " time after it");
     }
-  }
-
-  private static List<Criterion> goals(DocumentValue list) {
-    List<DocumentValue> items = list.items("a goal", 1, MAX_ITEMS);
-    List<Criterion> goals = items.stream().flatMap(item -> item.criterion().stream()).toList();
-    if (!goals.isEmpty()
-        && goals.size() == items.size()
-        && goals.stream().allMatch(Criterion::always)) {
-      list.reject("at least one goal needs \"if\", or there is nothing to reach");
-    }
-    if (goals.stream().map(Criterion::text).distinct().count() < goals.size()) {
-      list.reject("two goals have the same text");
-    }
-    return goals;
   }
 
   private static List<String> faults(DocumentValue section) {

@@ -318,7 +318,6 @@ public final class ScenarioParser {
     return top.get(ExerciseReader.KEY)
         .map(node -> new DocumentValue(node, "the exercise", actions, problems))
         .flatMap(section -> new ExerciseReader(scenario, problems).read(top, section))
-        .map(scenario::with)
         .orElseGet(() -> withEnd(top, scenario, problems));
   }
 

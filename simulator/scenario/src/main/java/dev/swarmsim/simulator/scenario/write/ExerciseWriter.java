@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.scenario.write;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
 import dev.swarmsim.simulator.text.Durations;
@@ -14,17 +15,17 @@ final class ExerciseWriter {
 
   private ExerciseWriter() {}
 
-  static String section(Exercise exercise) {
+  static String section(Exercise exercise, List<Goal> goals) {
     var writer = new ExerciseWriter();
-    writer.write(exercise);
+    writer.write(exercise, goals);
     exercise.answer().ifPresent(writer::write);
     return writer.text.toString();
   }
 
-  private void write(Exercise exercise) {
+  private void write(Exercise exercise, List<Goal> goals) {
     value("  title", exercise.title());
     value("  start", Durations.format(exercise.startNanos()));
-    list("  ", "goals", exercise.goals().stream().map(ExerciseWriter::goal).toList());
+    list("  ", "goals", goals.stream().map(ExerciseWriter::goal).toList());
     if (exercise.staysNanos() != Claim.STAYS_NANOS) {
       value("  stays", Durations.format(exercise.staysNanos()));
     }
@@ -51,11 +52,20 @@ final class ExerciseWriter {
             .toList());
   }
 
-  private static String goal(Criterion goal) {
-    return new FlowMap()
-        .text("text", goal.text())
-        .put(goal.always() ? "always" : "if", YamlScalars.quoted(goal.condition().text()))
-        .toString();
+  private static String goal(Goal goal) {
+    FlowMap map = new FlowMap().text("text", goal.text());
+    FlowMap whole =
+        switch (goal) {
+          case Criterion one ->
+              map.put(one.always() ? "always" : "if", YamlScalars.quoted(one.condition().text()));
+          case Goal.Healthy _ -> map.put("ends", "healthy");
+          case Goal.Keeps _ -> map.put("keeps", "all");
+          case Goal.Reads reads ->
+              map.put(reads.client(), YamlScalars.quoted(reads.command()))
+                  .texts("shows", reads.shows())
+                  .texts("lacks", reads.lacks());
+        };
+    return whole.texts("except", goal.except()).toString();
   }
 
   private static String typed(FlowMap map, Exercise.Line line) {

@@ -129,7 +129,9 @@ public final class ScenarioWriter {
         .liveness()
         .ifPresent(liveness -> line("liveness", section(liveness, Provisos.LIVENESS)));
     text.append(new ExpectWriter(scenario.steps()).section(scenario));
-    scenario.exercise().map(ExerciseWriter::section).ifPresent(text::append);
+    scenario
+        .exercise()
+        .ifPresent(task -> text.append(ExerciseWriter.section(task, scenario.goals())));
     text.append(ExpectWriter.verdict(scenario.verdict()));
     if (!scenario.limits().equals(Limits.STANDARD)) {
       line("limits", "{events: " + scenario.limits().events() + "}");

@@ -20,7 +20,25 @@ final class ExerciseKeys {
           "Goal",
           required("text", TEXT, "the goal, as the student sees it"),
           optional("if", CONDITION, "must hold in the end"),
-          optional("always", CONDITION, "instead of `if`: must hold all the time from the start"));
+          optional("always", CONDITION, "instead of `if`: must hold all the time from the start"),
+          optional(
+              "ends",
+              ValueSchema.words("healthy"),
+              "instead of `if`: all nodes, programs, replicas and ports must work in the end"),
+          optional(
+              "keeps",
+              ValueSchema.words("all"),
+              "instead of `if`: nothing that existed at the start may be lost, recreated or"
+                  + " changed"),
+          optional(
+              "except",
+              TEXTS,
+              "what `ends` or `keeps` leaves out, such as `w1` or `settings of web`"),
+          optional(
+              "docker", TEXT, "instead of `if`: a reading command that must succeed in the end"),
+          optional("kubectl", TEXT, "like `docker`, on Kubernetes"),
+          optional("shows", TEXTS, "what the output of that command must contain"),
+          optional("lacks", TEXTS, "what it must not contain"));
 
   static final KeyTable LINE = new KeyTable("Line", ON, SHELL);
 

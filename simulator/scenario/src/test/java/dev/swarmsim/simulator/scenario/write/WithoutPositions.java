@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.scenario.Expectations.During;
 import dev.swarmsim.simulator.scenario.Expectations.Eventually;
 import dev.swarmsim.simulator.scenario.Expectations.Moment;
 import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
@@ -22,7 +23,8 @@ final class WithoutPositions {
     return scenario
         .exercise()
         .map(WithoutPositions::exercise)
-        .map(scenario::with)
+        .map(task ->
+            scenario.with(task, scenario.goals().stream().map(WithoutPositions::goal).toList()))
         .orElse(scenario)
         .but()
         .files(new ScenarioFiles(scenario.files().inline(), Optional.empty()))
@@ -30,6 +32,16 @@ final class WithoutPositions {
         .steps(steps(scenario.steps()))
         .expect(expect(scenario.expect()))
         .build();
+  }
+
+  private static Goal goal(Goal goal) {
+    return switch (goal) {
+      case Criterion one -> new Criterion(one.text(), one.condition(), one.always(), 0);
+      case Goal.Healthy one -> new Goal.Healthy(one.text(), one.except(), 0);
+      case Goal.Keeps one -> new Goal.Keeps(one.text(), one.except(), 0);
+      case Goal.Reads one ->
+          new Goal.Reads(one.text(), one.client(), one.command(), one.shows(), one.lacks(), 0);
+    };
   }
 
   private static Exercise exercise(Exercise task) {

@@ -1,0 +1,75 @@
+package dev.swarmsim.simulator.cluster;
+
+import dev.swarmsim.simulator.text.Prose;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One aspect of something that a cluster has, and that a careless repair can lose.
+ *
+ * <p>Internal: not a supported API.
+ *
+ * @param kind the client's word, such as {@code deployment}; empty for a property of the cluster
+ * @param name after its namespace or machine and a slash, if it needs one
+ * @param values what a later state must still contain
+ * @param count what a later state must still reach
+ */
+public record Asset(String kind, String name, Aspect aspect, List<?> values, int count) {
+  /** The aspects, each with the sentence for its loss. */
+  public enum Aspect {
+    IDENTITY("%s was deleted and created again"),
+    SETTINGS("the settings of %s have changed"),
+    REPLICAS("%s is scaled down"),
+    PORTS("%s has lost a port"),
+    LABELS("%s has lost a label"),
+    AVAILABILITY("%s accepts no new containers"),
+    NUMBER("fewer %s run than at the start");
+
+    private final String loss;
+
+    Aspect(String loss) {
+      this.loss = loss;
+    }
+  }
+
+  public static Asset of(String kind, String name, Aspect aspect, List<?> values) {
+    return new Asset(kind, name, aspect, values, 0);
+  }
+
+  public static Asset of(String kind, String name, Aspect aspect, int count) {
+    return new Asset(kind, name, aspect, List.of(), count);
+  }
+
+  /** Returns a text such as "deployment shop". */
+  public String subject() {
+    return (kind + " " + name).strip();
+  }
+
+  /** Returns the shortest exception for it, such as "shop" or "ports of shop". */
+  public String title() {
+    return isWhole() ? name : Prose.word(aspect) + " of " + name;
+  }
+
+  private boolean isWhole() {
+    return aspect == Aspect.IDENTITY || aspect == Aspect.NUMBER;
+  }
+
+  /** Returns whether an exception names this aspect, or the whole of its subject. */
+  public boolean isNamedBy(String exception) {
+    String text = exception.toLowerCase(Locale.ROOT).replaceAll("\\s+", " ");
+    String prefix = Prose.word(aspect) + " of ";
+    String given = text.startsWith(prefix) ? text.substring(prefix.length()) : text;
+    String whole = name.toLowerCase(Locale.ROOT);
+    return Stream.of(whole, whole.substring(whole.indexOf('/') + 1))
+        .anyMatch(own -> List.of(own, kind + " " + own, kind + "/" + own).contains(given));
+  }
+
+  /** Returns what a later state of this aspect has lost; empty if it has all. */
+  public Optional<String> lossIn(Asset later) {
+    return later.values.containsAll(values) && later.count >= count
+        ? Optional.empty()
+        : Optional.of(aspect.loss.formatted(subject()));
+  }
+}

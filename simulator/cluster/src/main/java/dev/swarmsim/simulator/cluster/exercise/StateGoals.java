@@ -1,0 +1,160 @@
+package dev.swarmsim.simulator.cluster.exercise;
+
+import dev.swarmsim.simulator.cluster.Asset;
+import dev.swarmsim.simulator.cluster.ClusterAudit;
+import dev.swarmsim.simulator.cluster.ClusterAudit.Defect;
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.scenario.Criterion;
+import dev.swarmsim.simulator.scenario.Goal;
+import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.time.WorldPart;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Judges the goals that examine the cluster's state, and are no conditions. */
+final class StateGoals {
+  private static final Set<WorldPart> STORED = EnumSet.of(WorldPart.MACHINES, WorldPart.OBJECTS);
+
+  private final SimCluster cluster;
+  private final ClusterAudit audit;
+  private final List<String> gone;
+  private final List<Asset> atStart;
+
+  /** Call it at the start of the exercise. */
+  StateGoals(SimCluster cluster, List<String> gone) {
+    this.cluster = cluster;
+    this.audit = cluster.audit();
+    this.gone = gone;
+    this.atStart = withManagers(audit.lastAssets());
+  }
+
+  private List<Asset> withManagers(List<Asset> assets) {
+    var all = new ArrayList<>(assets);
+    all.add(
+        Asset.of(
+            "",
+            ClusterHealth.managers(cluster),
+            Asset.Aspect.NUMBER,
+            cluster.facts().managersUp()));
+    return all;
+  }
+
+  /** Returns a source of the reason why a goal is not met, which is empty if it is met. */
+  Supplier<Optional<String>> obstacleOf(Goal goal) {
+    return switch (goal) {
+      case Goal.Healthy healthy -> () -> defect(healthy);
+      case Goal.Keeps keeps -> {
+        List<Asset> demanded = demandedBy(keeps);
+        yield () -> loss(demanded);
+      }
+      case Goal.Reads reads ->
+          cluster.infrastructure().changes().keep(STORED, () -> mismatch(reads));
+      case Criterion _ -> throw new IllegalArgumentException("a condition has a watch of its own");
+    };
+  }
+
+  private Optional<String> defect(Goal.Healthy goal) {
+    for (Defect defect : ClusterHealth.defects(cluster)) {
+      if (!gone.contains(defect.subject()) && !isExcepted(goal, defect.subject())) {
+        return Optional.of(defect.text());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** An exception may have a kind, which a defect lacks. */
+  private boolean isExcepted(Goal.Healthy goal, String subject) {
+    return goal.except().stream()
+        .anyMatch(exception ->
+            Asset.of(
+                    exception.toLowerCase(Locale.ROOT).replaceFirst("[ /].*", ""),
+                    subject,
+                    Asset.Aspect.IDENTITY,
+                    0)
+                .isNamedBy(exception));
+  }
+
+  private List<Asset> demandedBy(Goal.Keeps goal) {
+    return atStart.stream()
+        .filter(asset -> goal.except().stream().noneMatch(asset::isNamedBy))
+        .filter(asset -> !isOfGoneMachine(asset))
+        .toList();
+  }
+
+  private boolean isOfGoneMachine(Asset asset) {
+    return gone.stream()
+        .anyMatch(machine ->
+            asset.kind().equals("node")
+                ? asset.name().equals(machine)
+                : asset.name().startsWith(machine + "/"));
+  }
+
+  private Optional<String> loss(List<Asset> demanded) {
+    var present = new HashMap<String, Asset>();
+    withManagers(audit.assets()).forEach(asset -> present.put(keyOf(asset), asset));
+    for (Asset asset : demanded) {
+      Asset later = present.get(keyOf(asset));
+      Optional<String> loss =
+          later == null ? Optional.of(asset.subject() + " is missing") : asset.lossIn(later);
+      if (loss.isPresent()) {
+        return loss;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String keyOf(Asset asset) {
+    return asset.aspect() + " " + asset.subject();
+  }
+
+  private Optional<String> mismatch(Goal.Reads goal) {
+    String line = goal.client() + " " + goal.command();
+    Optional<CommandClient.Result> result = audit.read(goal.command());
+    if (result.isEmpty()) {
+      return Optional.of(line + " gets no response");
+    }
+    String output = result.get().output();
+    if (result.get().exitCode() != 0) {
+      return Optional.of(
+          line + " fails: " + result.get().stderr().strip().lines().findFirst().orElse(""));
+    }
+    return Stream.concat(
+            goal.shows().stream()
+                .filter(text -> !output.contains(text))
+                .map(text -> "does not show \"" + text),
+            goal.lacks().stream().filter(output::contains).map(text -> "shows \"" + text))
+        .findFirst()
+        .map(problem -> line + " " + problem + "\"");
+  }
+
+  /**
+   * Returns the error for an exception of a goal that names nothing which the cluster has or had.
+   */
+  Optional<String> unknownException(Goal goal) {
+    var known = new ArrayList<>(atStart);
+    if (goal instanceof Goal.Healthy) {
+      known.addAll(audit.assets());
+      cluster
+          .view()
+          .names()
+          .forEach(name -> known.add(Asset.of("node", name, Asset.Aspect.IDENTITY, 0)));
+      known.removeIf(asset -> !asset.title().equals(asset.name()));
+    }
+    return goal.except().stream()
+        .filter(exception -> known.stream().noneMatch(asset -> asset.isNamedBy(exception)))
+        .findFirst()
+        .map(exception ->
+            "the exception \"%s\" names nothing that this goal examines".formatted(exception)
+                + Suggestions.nearest(exception, known.stream().map(Asset::title).toList())
+                    .map("; did you mean: "::concat)
+                    .orElse(""));
+  }
+}

@@ -1,0 +1,192 @@
+package dev.swarmsim.simulator.kube.plugin;
+
+import dev.swarmsim.kubernetes.etcd.EtcdPeer;
+import dev.swarmsim.kubernetes.object.Nodes;
+import dev.swarmsim.kubernetes.object.Owners;
+import dev.swarmsim.kubernetes.object.Pods;
+import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.Asset;
+import dev.swarmsim.simulator.cluster.Asset.Aspect;
+import dev.swarmsim.simulator.cluster.ClusterAudit;
+import dev.swarmsim.simulator.cluster.ClusterAudit.Defect;
+import dev.swarmsim.simulator.kube.KubeNode;
+import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.kube.KubeadmNode;
+import dev.swarmsim.simulator.kube.diagram.PodNames;
+import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
+import dev.swarmsim.simulator.kube.node.PodHost;
+import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
+import dev.swarmsim.simulator.kube.plane.UserWrites;
+import dev.swarmsim.simulator.machine.CommandClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The assets and the defects of a Kubernetes cluster. */
+record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
+  private static final String RESTARTED = "kubectl.kubernetes.io/restartedAt";
+
+  /** The fields that have an aspect of their own, or that the cluster fills in. */
+  private static final List<String> NO_SETTINGS =
+      List.of(
+          "metadata",
+          "status",
+          "spec.replicas",
+          "spec.ports",
+          "spec.nodeName",
+          "spec.volumeName",
+          "spec.claimRef");
+
+  @Override
+  public List<Asset> assets() {
+    var assets = new ArrayList<Asset>();
+    for (ApiKind kind : ApiKind.values()) {
+      for (Tree object : cluster.objects().all(kind)) {
+        if (kind != ApiKind.NODE
+            && UserWrites.isOfUser(kind, object)
+            && !object.isDeleting()
+            && !Pods.isMirror(object)) {
+          addObject(object, assets);
+        }
+      }
+    }
+    cluster.objects().all(ApiKind.NODE).forEach(node -> addNode(node, assets));
+    return assets;
+  }
+
+  private static String nameOf(Tree object) {
+    return object.namespace().matches("|default") ? object.name() : object.key();
+  }
+
+  private static void addObject(Tree object, List<Asset> assets) {
+    String kind = object.text("kind").toLowerCase(Locale.ROOT);
+    String name = nameOf(object);
+    assets.add(Asset.of(kind, name, Aspect.IDENTITY, List.of(object.uid())));
+    if (kind.equals("service")) {
+      assets.add(Asset.of(kind, name, Aspect.PORTS, object.trees("spec.ports")));
+    }
+    if (object.has("spec.replicas")) {
+      assets.add(Asset.of(kind, name, Aspect.REPLICAS, object.count("spec.replicas")));
+    }
+    assets.add(Asset.of(kind, name, Aspect.SETTINGS, settings(object)));
+  }
+
+  /** A restart of a workload changes no setting. */
+  private static List<Tree> settings(Tree object) {
+    Tree rest = object;
+    for (String path : NO_SETTINGS) {
+      rest = rest.without(path);
+    }
+    Tree annotations = rest.tree("spec.template").annotations().put(RESTARTED, null);
+    return List.of(
+        rest.without("spec.template.metadata.annotations").put("annotations", annotations));
+  }
+
+  /** A machine that joins again is the same node, so a node has no uid here. */
+  private static void addNode(Tree node, List<Asset> assets) {
+    boolean isTainted =
+        Nodes.taints(node).stream()
+            .anyMatch(taint ->
+                !List.of(Nodes.NOT_READY, Nodes.UNREACHABLE).contains(taint.text("key"))
+                    && !taint.text("effect").equals("PreferNoSchedule"));
+    List<String> labels =
+        node.labels().keys().stream().map(key -> key + "=" + node.labels().value(key)).toList();
+    assets.add(Asset.of("node", node.name(), Aspect.IDENTITY, 0));
+    assets.add(
+        Asset.of(
+            "node",
+            node.name(),
+            Aspect.AVAILABILITY,
+            isTainted || node.flag("spec.unschedulable") ? 0 : 1));
+    assets.add(Asset.of("node", node.name(), Aspect.LABELS, labels));
+  }
+
+  @Override
+  public List<Defect> defects() {
+    var defects = new ArrayList<Defect>();
+    for (KubeNode node : cluster.nodes()) {
+      if (node.role() != KubeNode.Role.NONE) {
+        defectOf(node).ifPresent(text -> defects.add(new Defect(node.host().name(), text)));
+      }
+    }
+    for (String program : List.of(KubeNode.SCHEDULER, KubeNode.CONTROLLER_MANAGER)) {
+      if (cluster.leaderOf(program).isEmpty()) {
+        defects.add(new Defect("", "no %s holds the lease".formatted(program)));
+      }
+    }
+    if (cluster.etcd().shown().table().members().stream().anyMatch(EtcdPeer::learner)) {
+      defects.add(new Defect("control-planes", "etcd has a member that does not vote"));
+    }
+    cluster.objects().all(ApiKind.POD).forEach(pod -> defectOfPod(pod).ifPresent(defects::add));
+    cluster.objects().all(ApiKind.SERVICE).stream()
+        .filter(service -> service.has("spec.selector") && !hasEndpoint(service))
+        .forEach(service ->
+            defects.add(
+                new Defect(
+                    nameOf(service), "service %s has no endpoints".formatted(nameOf(service)))));
+    return defects;
+  }
+
+  private Optional<String> defectOf(KubeNode node) {
+    String name = node.host().name();
+    Optional<String> stopped =
+        node.programs().stream().filter(program -> !runs(node, program)).findFirst();
+    if (stopped.isPresent()) {
+      return Optional.of("%s does not run on %s".formatted(stopped.get(), name));
+    } else if (node.apiServer()
+        .filter(server -> server.isStale() || !server.misledClients().isEmpty())
+        .isPresent()) {
+      return Optional.of("the API server on %s or its clients have stale caches".formatted(name));
+    } else if (node.apiServer().filter(ApiServerProcess::forbidsAdmin).isPresent()) {
+      return Optional.of(
+          "the API server on %s forbids the administrator's requests".formatted(name));
+    } else if (node.hasEtcd() && cluster.etcd().isStray(name)) {
+      return Optional.of("etcd on %s is no member of this cluster".formatted(name));
+    } else if (node.hasEtcd()
+        && node.etcdPod().flags().filter(flags -> flags.isOn(EtcdFlags.FORCE)).isPresent()) {
+      return Optional.of(
+          "etcd on %s would drop all other members at its next start".formatted(name));
+    }
+    return Optional.empty();
+  }
+
+  /** A kubelet that exits at each start has a process, which stands for its unit. */
+  private static boolean runs(KubeNode node, String program) {
+    return node.isLive(program)
+        && !(program.equals(KubeNode.KUBELET)
+            && node.kubeadm().flatMap(KubeadmNode::kubeletError).isPresent());
+  }
+
+  /**
+   * The pods of a job may come and go, and those on a machine that is off are that machine's
+   * defect.
+   */
+  private Optional<Defect> defectOfPod(Tree pod) {
+    String node = Pods.node(pod);
+    boolean isFine =
+        Pods.isFinished(pod)
+            || Pods.isReady(pod)
+            || Owners.controller(pod).text("kind").equals("Job");
+    if (isFine || (!node.isEmpty() && cluster.node(node) != null && !cluster.facts().up(node))) {
+      return Optional.empty();
+    }
+    String workload = PodNames.qualified(pod.namespace(), PodHost.workload(pod));
+    return Optional.of(
+        new Defect(
+            cluster.isPlanePod(pod) ? node : workload,
+            "pod %s is not ready".formatted(nameOf(pod))));
+  }
+
+  private boolean hasEndpoint(Tree service) {
+    return cluster.objects().ownedBy(ApiKind.ENDPOINT_SLICE, service.uid()).stream()
+        .flatMap(slice -> slice.trees("endpoints").stream())
+        .anyMatch(endpoint -> !endpoint.isOff("conditions.ready"));
+  }
+
+  @Override
+  public Optional<CommandClient.Result> read(String command) {
+    return new DetachedApi(cluster).run(command);
+  }
+}

@@ -1,0 +1,178 @@
+package dev.swarmsim.simulator.verdict;
+
+import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
+import dev.swarmsim.simulator.cluster.steps.Ledger;
+import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.Goal;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.text.Prose;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Tests the goals of an exercise: its solution, followed by one {@link RepairDamage}, must not
+ * count as solved.
+ *
+ * @param trials one for each damage; none if the solution does not solve the exercise for good
+ */
+public record ExerciseAttack(List<Trial> trials) {
+  /** The time from a damage to the hand-in. Kubernetes notices a silent node within it. */
+  private static final long EFFECT_NANOS = TimeUnit.SECONDS.toNanos(90);
+
+  /** How a trial has ended. */
+  public enum Result {
+    /** The exercise is no longer solved. */
+    NOTICED,
+    /** The exercise counts as solved in spite of the damage. */
+    MISSED,
+    /**
+     * It counts as solved, but the cluster has rejected the line, as for a secret that is in use.
+     */
+    IMPOSSIBLE
+  }
+
+  public record Trial(RepairDamage damage, Result result) {}
+
+  /**
+   * Returns whether a scenario is an exercise as its author runs it: with a solution, and no
+   * answer.
+   */
+  public static boolean appliesTo(ScenarioSpec scenario) {
+    return scenario
+        .exercise()
+        .filter(task -> task.answer().isEmpty() && !task.solution().isEmpty())
+        .isPresent();
+  }
+
+  /**
+   * Runs the solution, and returns a task for each trial. The tasks share nothing, so a caller may
+   * run them on several threads.
+   */
+  public static List<Supplier<Trial>> plan(ScenarioSpec scenario, RunSettings settings) {
+    ScenarioRun solving = ScenarioRun.open(scenario, settings);
+    Optional<ExercisePlay> solved = solve(solving);
+    if (solved.isEmpty()) {
+      return List.of();
+    }
+    SimCluster cluster = solving.stage().cluster();
+    Exercise.Answer solution = solved.get().answer("", 0);
+    String machine = cluster.facts().leader().orElse(cluster.view().names().getFirst());
+    if (attempt(scenario, settings, solution, machine, new RepairDamage("", "true"))
+        == Result.NOTICED) {
+      // Every trial would fail, whatever the goals see of its damage.
+      return List.of();
+    }
+    return RepairDamage.allFor(cluster).stream()
+        .<Supplier<Trial>>map(damage ->
+            () -> new Trial(damage, attempt(scenario, settings, solution, machine, damage)))
+        .toList();
+  }
+
+  /** Runs all trials on the caller's thread. */
+  public static ExerciseAttack of(ScenarioSpec scenario) {
+    return new ExerciseAttack(
+        plan(scenario, RunSettings.DEFAULT).stream().map(Supplier::get).toList());
+  }
+
+  /** Runs an exercise until it is judged, and returns it if it is solved then. */
+  private static Optional<ExercisePlay> solve(ScenarioRun run) {
+    while (run.step()) {
+      // Events schedule their successors.
+    }
+    return run.exercise().flatMap(ExerciseVerdict::play).filter(ExercisePlay::isSolved);
+  }
+
+  private static Result attempt(
+      ScenarioSpec scenario,
+      RunSettings settings,
+      Exercise.Answer solution,
+      String machine,
+      RepairDamage damage) {
+    long atNanos = solution.untilNanos() + TimeUnit.SECONDS.toNanos(1);
+    var lines = new ArrayList<>(solution.lines());
+    lines.add(new Exercise.Line(atNanos, machine, damage.line()));
+    var answer = new Exercise.Answer("", 0, atNanos + EFFECT_NANOS, lines);
+    var exitCodes = new ArrayList<Integer>();
+    var observer =
+        new ClusterObserver() {
+          @Override
+          public void commandEnded(CommandEnd end) {
+            if (end.startNanos() == atNanos) {
+              exitCodes.add(end.exitCode());
+            }
+          }
+        };
+    ScenarioSpec damaged = scenario.with(scenario.exercise().orElseThrow().answeredBy(answer));
+    ScenarioRun run = ScenarioRun.open(damaged, settings.watchedBy(observer));
+    while (run.stage().nowNanos() < answer.untilNanos() && run.step()) {
+      // The damage takes effect.
+    }
+    if (hasLoss(run) || solve(run).isEmpty()) {
+      return Result.NOTICED;
+    }
+    return exitCodes.contains(0) ? Result.MISSED : Result.IMPOSSIBLE;
+  }
+
+  /** Waiting can meet {@code keeps} again only by undoing the damage, so it would prove nothing. */
+  private static boolean hasLoss(ScenarioRun run) {
+    return run.exercise().flatMap(ExerciseVerdict::play).stream()
+        .flatMap(play -> play.goals().standings().stream())
+        .anyMatch(standing -> standing.goal() instanceof Goal.Keeps && !standing.met());
+  }
+
+  /** Returns the descriptions of the damages with a result. */
+  public List<String> descriptions(Result result) {
+    return trials.stream()
+        .filter(trial -> trial.result() == result)
+        .map(trial -> trial.damage().description())
+        .toList();
+  }
+
+  /** Returns a warning for each damage that counts as solved. */
+  public List<String> warnings() {
+    if (trials.isEmpty()) {
+      return List.of(
+          Ledger.WARNING
+              + "no damage was tried, because the exercise does not stay solved after its"
+              + " solution");
+    }
+    return descriptions(Result.MISSED).stream()
+        .map(damage -> Ledger.WARNING + "it still counts as solved if " + damage)
+        .toList();
+  }
+
+  /**
+   * Returns the lines of a summary.
+   *
+   * @param verbose whether to list each trial with its line
+   */
+  public List<String> report(boolean verbose) {
+    if (trials.isEmpty()) {
+      return List.of();
+    }
+    var lines = new ArrayList<String>();
+    for (Trial trial : verbose ? trials : List.<Trial>of()) {
+      lines.add(
+          "  %-10s  %s: %s"
+              .formatted(
+                  Prose.word(trial.result()), trial.damage().description(), trial.damage().line()));
+    }
+    int noticed = descriptions(Result.NOTICED).size();
+    int missed = descriptions(Result.MISSED).size();
+    lines.add(
+        "the goals notice %s of %s".formatted(noticed, Prose.count(noticed + missed, "damage"))
+            + (missed == 0
+                ? ""
+                : "; the goals \"ends: healthy\" and \"keeps: all\" notice most others"));
+    descriptions(Result.IMPOSSIBLE)
+        .forEach(damage -> lines.add("not tried, because its command fails here: " + damage));
+    return List.copyOf(lines);
+  }
+}

@@ -1,0 +1,192 @@
+package dev.swarmsim.simulator.swarm;
+
+import dev.swarmsim.scheduler.model.Cluster;
+import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.scheduler.model.UpdateStatus;
+import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.scheduler.store.Store;
+import dev.swarmsim.simulator.cluster.Asset;
+import dev.swarmsim.simulator.cluster.Asset.Aspect;
+import dev.swarmsim.simulator.cluster.ClusterAudit;
+import dev.swarmsim.simulator.cluster.ClusterAudit.Defect;
+import dev.swarmsim.simulator.docker.DockerCli;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.VolumeInfo;
+import dev.swarmsim.simulator.host.ContainerRuntime;
+import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.world.ReadingEngine;
+import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.WorldFacts;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The assets and the defects of a swarm. */
+record SwarmAudit(SimWorld world, WorldFacts facts) implements ClusterAudit {
+  private static final Set<UpdateStatus.State> UNFINISHED =
+      EnumSet.of(
+          UpdateStatus.State.UPDATING,
+          UpdateStatus.State.PAUSED,
+          UpdateStatus.State.ROLLBACK_STARTED,
+          UpdateStatus.State.ROLLBACK_PAUSED);
+
+  @Override
+  public List<Asset> assets() {
+    return assetsOf(facts.store());
+  }
+
+  @Override
+  public List<Asset> lastAssets() {
+    return assetsOf(facts.store().or(world.groups()::latestStore));
+  }
+
+  private List<Asset> assetsOf(Optional<Store> stored) {
+    var assets = new ArrayList<Asset>();
+    stored.ifPresent(store -> {
+      store.all(ObjectKind.SERVICE).forEach(service -> addService(service, assets));
+      addIdentities(store, ObjectKind.NETWORK, assets);
+      addIdentities(store, ObjectKind.SECRET, assets);
+      addIdentities(store, ObjectKind.CONFIG, assets);
+      for (Cluster cluster : store.all(ObjectKind.CLUSTER)) {
+        if (cluster.getSpec().getAutoLockManagers()) {
+          assets.add(Asset.of("", "autolock", Aspect.IDENTITY, 0));
+        }
+      }
+      world
+          .names()
+          .forEach(name -> nodeOf(name, store).ifPresent(node -> addNode(name, node, assets)));
+    });
+    world.names().forEach(name -> addLocal(name, assets));
+    return assets;
+  }
+
+  private static void addService(Service service, List<Asset> assets) {
+    String name = ObjectKind.SERVICE.name(service);
+    ServiceSpec spec = service.getSpec();
+    assets.add(Asset.of("service", name, Aspect.IDENTITY, List.of(service.getId())));
+    assets.add(Asset.of("service", name, Aspect.PORTS, spec.getEndpoint().getPortsList()));
+    assets.add(
+        Asset.of("service", name, Aspect.REPLICAS, (int) spec.getReplicated().getReplicas()));
+    assets.add(Asset.of("service", name, Aspect.SETTINGS, List.of(settings(spec))));
+  }
+
+  /**
+   * An update with {@code --force} only restarts the tasks, so it changes no setting. Adding and
+   * removing a constraint leaves an empty placement, which means the same as none.
+   */
+  private static List<Object> settings(ServiceSpec spec) {
+    TaskSpec task = spec.getTask();
+    return List.of(
+        task.toBuilder().clearForceUpdate().setPlacement(task.getPlacement()).build(),
+        spec.getAnnotations(),
+        spec.getUpdate(),
+        spec.getRollback(),
+        spec.getEndpoint().getMode());
+  }
+
+  private static <T> void addIdentities(Store store, ObjectKind<T> kind, List<Asset> assets) {
+    for (T object : store.all(kind)) {
+      assets.add(
+          Asset.of(kind.noun(), kind.name(object), Aspect.IDENTITY, List.of(kind.id(object))));
+    }
+  }
+
+  /** A machine that joins again is the same node, so a node has no id here. */
+  private static void addNode(String name, Node node, List<Asset> assets) {
+    NodeSpec spec = node.getSpec();
+    assets.add(Asset.of("node", name, Aspect.IDENTITY, 0));
+    assets.add(
+        Asset.of(
+            "node",
+            name,
+            Aspect.AVAILABILITY,
+            spec.getAvailability() == NodeSpec.Availability.ACTIVE ? 1 : 0));
+    assets.add(
+        Asset.of(
+            "node",
+            name,
+            Aspect.LABELS,
+            spec.getAnnotations().getLabelsMap().entrySet().stream()
+                .map(label -> label.getKey() + "=" + label.getValue())
+                .toList()));
+  }
+
+  private void addLocal(String name, List<Asset> assets) {
+    ContainerRuntime runtime = world.machines().named(name).containers();
+    for (VolumeInfo volume : runtime.volumes().all()) {
+      if (!volume.anonymous()) {
+        assets.add(
+            Asset.of(
+                "volume",
+                name + "/" + volume.name(),
+                Aspect.IDENTITY,
+                List.of(volume.createdAtNanos())));
+      }
+    }
+    runtime
+        .unsorted()
+        .filter(Container::isOwn)
+        .forEach(container ->
+            assets.add(
+                Asset.of(
+                    "container",
+                    name + "/" + container.name(),
+                    Aspect.IDENTITY,
+                    List.of(container.id()))));
+  }
+
+  private Optional<Node> nodeOf(String machine, Store store) {
+    return world
+        .machines()
+        .named(machine)
+        .saved()
+        .flatMap(saved -> store.get(ObjectKind.NODE, saved.nodeId()));
+  }
+
+  @Override
+  public List<Defect> defects() {
+    var defects = new ArrayList<Defect>();
+    facts
+        .store()
+        .ifPresent(store -> {
+          for (Node node : store.all(ObjectKind.NODE)) {
+            String name = node.getDescription().getHostname();
+            if (node.getStatus().getState() != NodeStatus.State.READY) {
+              defects.add(
+                  new Defect(name, "the swarm lists a node %s that is not ready".formatted(name)));
+            }
+          }
+          for (String name : world.names()) {
+            if (world.machines().named(name).saved().isPresent()
+                && nodeOf(name, store).isEmpty()
+                && facts.up(name)) {
+              defects.add(
+                  new Defect(
+                      name, "%s is in swarm mode, but is no node of this swarm".formatted(name)));
+            }
+          }
+          for (Service service : store.all(ObjectKind.SERVICE)) {
+            String name = ObjectKind.SERVICE.name(service);
+            if (UNFINISHED.contains(service.getUpdateStatus().getState())) {
+              defects.add(new Defect(name, "the update of %s has not finished".formatted(name)));
+            }
+          }
+        });
+    return defects;
+  }
+
+  @Override
+  public Optional<CommandClient.Result> read(String command) {
+    return ReadingEngine.ofLeader(world)
+        .map(engine -> new DockerCli(engine, world).run(DockerCommandLine.parse(command)).join())
+        .map(end -> new CommandClient.Result(end.exitCode(), end.stdout(), end.stderr()));
+  }
+}
