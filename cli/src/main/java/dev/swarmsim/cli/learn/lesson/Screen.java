@@ -73,6 +73,8 @@ final class Screen {
       case Evidence.Command command ->
           joined(
               command(command.node(), command.command()), Printout.lines(command.lines(), WIDTH));
+      case Evidence.Edit edit ->
+          joined(prose(edit.title() + ":", paint::strong), wrapped(edit.lines(), COMMAND_HANG));
       case Evidence.Listing(var title, var lines) ->
           joined(prose(title + ":", paint::strong), wrapped(lines, LISTING_HANG));
       case Evidence.Picture(var nodes, var lines, var searched) ->

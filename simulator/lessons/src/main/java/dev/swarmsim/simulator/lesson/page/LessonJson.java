@@ -162,7 +162,11 @@ public final class LessonJson {
                   .put(
                       "title",
                       (command.node().isEmpty() ? "" : command.node() + " $ ") + command.command())
+                  .put("node", command.node())
+                  .put("command", command.command())
                   .put("failed", command.failed());
+          case Evidence.Edit edit ->
+              new JsonObject().put("kind", "edit").put("title", edit.title());
           case Evidence.Listing listing ->
               new JsonObject().put("kind", "listing").put("title", listing.title());
           case Evidence.Picture picture -> new JsonObject().put("kind", "picture");

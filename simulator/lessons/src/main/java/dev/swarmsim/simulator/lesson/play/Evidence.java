@@ -32,6 +32,22 @@ public sealed interface Evidence {
     }
   }
 
+  /**
+   * A change to a file.
+   *
+   * @param lines each begins with "+" if it is added, "-" if it is removed, or else a space
+   */
+  record Edit(String node, String path, List<String> lines) implements Evidence {
+    public Edit {
+      lines = List.copyOf(lines);
+    }
+
+    /** Returns the file and its machine. */
+    public String title() {
+      return path + " on " + node;
+    }
+  }
+
   /** Log lines, elections or messages, each starting with its time. */
   record Listing(String title, List<String> lines) implements Evidence {
     public Listing {
