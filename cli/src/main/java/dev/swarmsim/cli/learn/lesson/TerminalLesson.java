@@ -222,8 +222,9 @@ public final class TerminalLesson {
                             orchestrator().client(),
                             orchestrator().nodeName("m2"),
                             orchestrator().nodeName("m3"))
-                    + " For this task, type:\n  "
-                    + String.join("\n  ", lines)));
+                    + (lines.isEmpty()
+                        ? " For this task, press Enter."
+                        : " For this task, type:\n  " + String.join("\n  ", lines))));
       } else {
         parse(line).ifPresent(this::attempt);
       }

@@ -17,6 +17,19 @@ public sealed interface LessonAction {
   /** Runs a command or a fault. */
   record Run(Step step) implements LessonAction {}
 
+  /** Repeats a command until it ends as its step expects, and shows only that last try. */
+  record Retry(Step step) implements LessonAction {}
+
+  /**
+   * Changes one line of a file on a machine, as a learner would in an editor.
+   *
+   * @param start the beginning of the line that is meant, without its indent; the first one counts
+   * @param removes whether that line is removed
+   * @param added the text that follows or replaces it, and gets its indent; may be empty
+   */
+  record Edit(int line, String node, String path, String start, boolean removes, String added)
+      implements LessonAction {}
+
   /** Lets virtual time pass. */
   record Wait(long nanos) implements LessonAction {}
 

@@ -3,7 +3,9 @@ package dev.swarmsim.simulator.lesson;
 import dev.swarmsim.simulator.lesson.experiment.CommitTimeExperiment;
 import dev.swarmsim.simulator.lesson.experiment.ElectionTimeoutExperiment;
 import dev.swarmsim.simulator.lesson.experiment.TimeoutRange;
+import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Distribution;
+import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.read.DocumentValue;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
@@ -18,7 +20,8 @@ import java.util.stream.Stream;
 /** Reads the lists under {@code setup}, {@code do} and {@code then}. */
 final class LessonActionReader {
   private static final List<String> OWN_ACTIONS =
-      List.of("wait", "until", "show", "file", "election-timeouts", "commit-times");
+      List.of(
+          "wait", "until", "show", "file", "edit", "retry", "election-timeouts", "commit-times");
   private static final List<String> VIEWS =
       Stream.of(LessonAction.Show.values())
           .map(view -> view.name().toLowerCase(Locale.ROOT))
@@ -57,6 +60,8 @@ final class LessonActionReader {
       case "until" -> until(item).map(action -> onItsSide(item, action));
       case "file" ->
           only(item, "file").text().map(path -> new LessonAction.PrintFile(item.line(), path));
+      case "edit" -> edit(item);
+      case "retry" -> retry(only(item, "retry"));
       case "show" -> show(item).map(action -> onItsSide(item, action));
       case "election-timeouts" ->
           Optional.of(
@@ -70,6 +75,33 @@ final class LessonActionReader {
                       series(item, own.get(), count -> count.integer(1, MAX_MANAGERS)),
                       trials(item))));
     };
+  }
+
+  private static Optional<LessonAction> edit(DocumentValue item) {
+    item.checkKeys("edit", "on", "below", "remove", "add");
+    Optional<String> path = item.need("edit").flatMap(DocumentValue::text);
+    Optional<String> node = item.need("on").flatMap(DocumentValue::text);
+    boolean removes = item.get("remove").isPresent();
+    if (removes == item.get("below").isPresent() || (!removes && item.get("add").isEmpty())) {
+      item.reject("an edit needs \"below\" and \"add\", or \"remove\" with or without \"add\"");
+      return Optional.empty();
+    }
+    Optional<String> start = item.get(removes ? "remove" : "below").flatMap(DocumentValue::text);
+    String added = item.get("add").flatMap(DocumentValue::text).orElse("");
+    if (path.isEmpty() || node.isEmpty() || start.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new LessonAction.Edit(
+            item.line(), node.get(), path.get(), start.get().strip(), removes, added));
+  }
+
+  private static Optional<LessonAction> retry(DocumentValue value) {
+    Optional<Step> step = value.step();
+    if (step.isPresent() && !(step.get().action() instanceof Action.Command)) {
+      value.reject("only a command can be retried");
+    }
+    return step.map(LessonAction.Retry::new);
   }
 
   private static LessonAction onItsSide(DocumentValue item, LessonAction action) {

@@ -23,10 +23,15 @@ steps:
     goal: not up(cp2) and not up(cp3)
     then:
       - wait: 5s
+      - on: cp1
+        shell: >-
+          export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
+          ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt
+          ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
       - {on: cp1, etcdctl: member remove cp2, exit: 1}
     stops:
-      - event: reply
-        say: The command times out, because etcd has no leader.
+      - event: [reply, reply]
+        say: etcdctl has its certificates, but the command times out, because etcd has no leader.
         point: operator
     why:
       - say: The list of members is stored in etcd itself. Changing it needs the quorum that is missing.
@@ -44,13 +49,13 @@ steps:
         why: etcd confirms even a read with a majority, so that it is never out of date.
     then:
       - wait: 2m
-      - {on: cp1, shell: "until kubectl get nodes 2>&1 | grep Forbidden; do sleep 5; done"}
+      - retry: {on: cp1, kubectl: get nodes, refused: Forbidden}
       - {on: cp1, etcdctl: endpoint status, shows: no leader}
       - {on: cp1, etcdctl: snapshot save before.db}
     why:
       - say: The restarted API server cannot read the roles from etcd, so it forbids everything. Between two restarts, the connection is refused.
         point: cp1
-      - say: etcdctl shows the cause, which is that etcd has no leader. If you type it yourself, it also needs certificates, and says which.
+      - say: etcdctl shows the cause, which is that etcd has no leader.
         point: quorum
   - title: The last resort
     say:
@@ -63,24 +68,24 @@ steps:
       - {text: All that had reached cp1, if: replicas(web) == 2 and writable}
       - text: None, because it is a new cluster
         why: Despite its name, the flag keeps the data. Only the list of members is new.
-    task: On cp1, run `vi /etc/kubernetes/manifests/etcd.yaml`, and add `- --force-new-cluster` below the line `- etcd`. The kubelet then needs a while to restart etcd.
+    task: On cp1, open etcd's manifest with `vi`, and add the flag to its command. The kubelet then needs a while to restart etcd.
     do:
       on: cp1
-      shell: sed -i '/^ *- etcd$/a\    - --force-new-cluster' /etc/kubernetes/manifests/etcd.yaml
+      edit: /etc/kubernetes/manifests/etcd.yaml
+      below: "- etcd"
+      add: "- --force-new-cluster"
     goal: control-planes == 1
     then:
       - wait: 3s
-      - {on: cp1, shell: sed -i /--force-new-cluster/d /etc/kubernetes/manifests/etcd.yaml}
-      - {on: cp1, shell: "while pgrep -a etcd | grep -q force-new-cluster; do sleep 2; done"}
+      - {on: cp1, edit: /etc/kubernetes/manifests/etcd.yaml, remove: "- --force-new-cluster"}
+      - wait: 45s
       - {on: cp1, shell: systemctl restart kubelet}
       - until: writable
       - wait: 10s
       - {on: cp1, kubectl: delete node cp2 cp3}
       - {on: cp1, kubectl: get deployment web}
-      - on: cp1
-        shell: >-
-          kubeadm token create --print-join-command
-          --certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -1) | tee join
+      - {on: cp1, kubeadm: "init phase upload-certs --upload-certs --certificate-key 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}
+      - {on: cp1, kubeadm: "token create --print-join-command --certificate-key 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef", as: JOIN}
     stops:
       - when: control-planes == 1
         say: The kubelet has restarted etcd with the flag. cp1 is now 1 of 1.
@@ -95,15 +100,15 @@ steps:
         holds: running(web) == 2
   - title: New machines
     say:
-      - say: One member tolerates no failure. n1 and n2 are new machines. To join, they need a token and the key to the certificates.
+      - say: One member tolerates no failure. n1 and n2 are new machines. To join, they need a token and the key to the certificates. kubeadm on cp1 has printed a command with both.
         point: [n1, n2]
     ask: n1 joins first. How many members may fail then?
     options:
       - {text: None, if: control-planes == 2}
       - text: One
         why: The majority of two is two. Only the third member makes etcd tolerate a failure.
-    task: On n1, run the command that kubeadm has printed. It is in the file `join` on cp1.
-    do: {on: n1, shell: $(ssh cp1 cat join)}
+    task: Run that command on n1.
+    do: {on: n1, shell: "${JOIN}"}
     goal: control-planes == 2
     then:
       - wait: 5s
@@ -123,7 +128,7 @@ steps:
       - text: It overwrites the new cluster with its old data
         why: It is only one of three in its own list, so it cannot even elect a leader.
     task: Run the same command on n2.
-    do: {on: n2, shell: $(ssh cp1 cat join) | tail -1}
+    do: {on: n2, shell: "${JOIN}"}
     goal: control-planes == 3
     then:
       - restart: cp2

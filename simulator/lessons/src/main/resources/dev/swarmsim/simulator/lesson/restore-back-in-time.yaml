@@ -18,8 +18,14 @@ steps:
       - {text: Only web, if: running(shop) == 1}
       - text: web and shop
         why: A snapshot is a copy of one revision. It does not follow the writes after that.
-    task: Save a snapshot.
-    do: {on: cp1, etcdctl: snapshot save monday.db}
+    task: Give etcdctl its certificates, and save a snapshot.
+    do:
+      - on: cp1
+        shell: >-
+          export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt
+          ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt
+          ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
+      - {on: cp1, etcdctl: snapshot save monday.db}
     then:
       - kubectl: create deployment shop --image nginx
       - wait: 5m
@@ -40,7 +46,7 @@ steps:
     task: Restore the snapshot, and start etcd with it.
     do:
       - {on: cp1, etcdutl: snapshot restore monday.db --data-dir /var/lib/first}
-      - {on: cp1, shell: "sed -i 's#path: /var/lib/etcd$#path: /var/lib/first#' /etc/kubernetes/manifests/etcd.yaml"}
+      - {on: cp1, edit: /etc/kubernetes/manifests/etcd.yaml, remove: "path: /var/lib/etcd", add: "path: /var/lib/first"}
     then:
       - until: writable and replicas(shop) == 0
       - wait: 20s
@@ -86,7 +92,7 @@ steps:
     task: Restore the snapshot with a higher revision, and start etcd with it.
     do:
       - {on: cp1, etcdutl: snapshot restore monday.db --data-dir /var/lib/second --bump-revision 1000000 --mark-compacted}
-      - {on: cp1, shell: "sed -i 's#path: /var/lib/first#path: /var/lib/second#' /etc/kubernetes/manifests/etcd.yaml"}
+      - {on: cp1, edit: /etc/kubernetes/manifests/etcd.yaml, remove: "path: /var/lib/first", add: "path: /var/lib/second"}
     then:
       - until: running(shop) == 0
       - wait: 60s

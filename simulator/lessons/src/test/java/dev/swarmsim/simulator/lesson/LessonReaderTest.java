@@ -46,6 +46,8 @@ class LessonReaderTest {
           {title: A, stops: {say: B}}                     | 21 | needs "event" or "when"
           {title: A, stops: {say: B, event: elect}}       | 37 | did you mean: elected
           {title: A, score: {text: B}}                    | 21 | either "if" or "always"
+          {title: A, then: {on: m1, edit: a, add: b}}     | 20 | needs "below" and "add"
+          {title: A, then: {retry: {crash: m1}}}          | 28 | only a command
           just text                                       | 3  | must be a mapping
           """)
   void errorHasItsPlaceAndAdvice(String step, int column, String advice) {

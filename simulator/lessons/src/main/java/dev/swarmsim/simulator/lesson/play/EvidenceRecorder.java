@@ -91,10 +91,15 @@ final class EvidenceRecorder implements ClusterObserver {
   Evidence.Timed command(Action written, Optional<String> error) {
     if (ended.isPresent()) {
       CommandEnd end = ended.get();
+      // The log shortens scripts and hides what looks like a password, so its line may not run.
+      String line =
+          written instanceof Action.Command command && command.mentions().isEmpty()
+              ? typed(command)
+              : end.line();
       return new Evidence.Timed(
           end.endNanos(),
           new Evidence.Command(
-              end.node(), end.line(), withFinalProgress(end.output()), end.exitCode() != 0));
+              end.node(), line, withFinalProgress(end.output()), end.exitCode() != 0));
     }
     return new Evidence.Timed(
         stage.nowNanos(),
@@ -103,6 +108,11 @@ final class EvidenceRecorder implements ClusterObserver {
             began.map(FaultBegan::action).orElse(written).toString(),
             output.isEmpty() ? error.stream().toList() : output.drain(),
             error.isPresent()));
+  }
+
+  /** Returns a command as it is typed into a shell. */
+  static String typed(Action.Command command) {
+    return (command.isShell() ? "" : command.program() + " ") + command.command().strip();
   }
 
   Evidence show(LessonAction.Show view) {

@@ -2,19 +2,27 @@ package dev.swarmsim.simulator.lesson.play;
 
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.cluster.steps.StepSequence;
+import dev.swarmsim.simulator.cluster.terminal.ClusterTerminal;
 import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.lesson.experiment.Experiment;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentResult;
+import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.Target;
+import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -28,6 +36,8 @@ final class LessonActionRunner {
    */
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private final SimStage stage;
   private final ScenarioFiles files;
   private final LessonStages stages;
@@ -36,15 +46,19 @@ final class LessonActionRunner {
   private final Function<Experiment, ExperimentResult> experiments;
   private final Consumer<LessonProblem> problems;
   private final List<Evidence.Timed> evidence = new ArrayList<>();
+  private final Map<String, String> savedOutputs = new TreeMap<>();
   private String activity = "";
   private long waitedNanos;
 
   /** What runs steps on one stage, and records their evidence. */
-  private record Side(boolean beside, StepSequence steps, EvidenceRecorder recorder) {
-    Side(boolean beside, SimStage stage, ScenarioFiles files) {
-      this(
+  private record Side(
+      boolean beside, StageCommands commands, StepSequence steps, EvidenceRecorder recorder) {
+    static Side of(boolean beside, SimStage stage, ScenarioFiles files) {
+      StageCommands commands = stage.commands(files);
+      return new Side(
           beside,
-          new StepSequence(stage.commands(files).stepContext()),
+          commands,
+          new StepSequence(commands.stepContext()),
           EvidenceRecorder.attachedTo(stage));
     }
   }
@@ -57,8 +71,8 @@ final class LessonActionRunner {
     this.stages = stages;
     this.stage = stages.main();
     this.files = files;
-    this.main = new Side(false, stage, files);
-    this.swarm = stages.swarm().map(other -> new Side(true, other, files));
+    this.main = Side.of(false, stage, files);
+    this.swarm = stages.swarm().map(other -> Side.of(true, other, files));
     this.experiments = experiments;
     this.problems = problems;
   }
@@ -76,10 +90,10 @@ final class LessonActionRunner {
   private void run(LessonAction action, Side side, Runnable rest) {
     switch (action) {
       case LessonAction.Beside(LessonAction inner) -> run(inner, swarm.orElseThrow(), rest);
-      case LessonAction.Run(Step step)
-          when swarm.isPresent() && step.action() instanceof Action.Docker ->
-          step(stages.of(true).renamed(step), swarm.get(), rest);
-      case LessonAction.Run(Step step) -> step(step, side, rest);
+      case LessonAction.Run(Step step) -> step(spelledOut(step), 0, rest);
+      case LessonAction.Retry(Step step) ->
+          step(spelledOut(step), stage.nowNanos() + LessonAction.MAX_NANOS, rest);
+      case LessonAction.Edit edit -> edit(edit, rest);
       case LessonAction.Wait(long nanos) -> {
         activity = "Waiting " + Durations.format(nanos);
         main.steps().after(nanos, rest);
@@ -127,7 +141,90 @@ final class LessonActionRunner {
     evidence.add(new Evidence.Timed(stage.nowNanos(), shown));
   }
 
-  private void step(Step step, Side side, Runnable done) {
+  /** Replaces a shell's line that is only a saved output, such as a printed command, with that. */
+  Step spelledOut(Step step) {
+    if (step.action() instanceof Action.Command command && command.isShell()) {
+      String saved = savedOutputs.get(command.command().strip());
+      return saved == null ? step : step.doing(command.with(command.on(), saved));
+    }
+    return step;
+  }
+
+  /** Returns the commands and edits among some actions, as a learner would do them. */
+  List<Evidence> outline(List<LessonAction> actions) {
+    var shown = new ArrayList<Evidence>();
+    for (LessonAction action : actions) {
+      if (action instanceof LessonAction.Edit edit) {
+        shown.add(new Evidence.Edit(edit.node(), edit.path(), FileEdit.outline(edit)));
+      } else if (action instanceof LessonAction.Run(Step step)
+          && spelledOut(step).action() instanceof Action.Command command) {
+        String node = command.on() instanceof Target.Node(String name) ? name : "";
+        shown.add(new Evidence.Command(node, EvidenceRecorder.typed(command), List.of(), false));
+      }
+    }
+    return shown;
+  }
+
+  /** Reads the file, opens it with vi, and saves the changed text. */
+  private void edit(LessonAction.Edit edit, Runnable done) {
+    Consumer<String> fail =
+        why -> {
+          problems.accept(new LessonProblem(edit.line(), "edit " + edit.path() + ": " + why));
+          done.run();
+        };
+    if (!stage.names().contains(edit.node())) {
+      fail.accept("there is no machine " + edit.node());
+      return;
+    }
+    ClusterTerminal shell = main.commands().terminal();
+    String path = DockerCommandLine.quote(edit.path());
+    CompletableFuture<CommandClient.Result> read = shell.run(edit.node(), "cat " + path);
+    when(
+        read::isDone,
+        () -> {
+          Optional<FileEdit> changed = FileEdit.of(edit, read.join().stdout());
+          if (read.join().exitCode() != 0) {
+            fail.accept(read.join().stderr().strip());
+          } else if (changed.isEmpty()) {
+            fail.accept("no line begins with \"" + edit.start() + "\"");
+          } else {
+            save(edit, changed.get(), done);
+          }
+        });
+  }
+
+  private void save(LessonAction.Edit edit, FileEdit changed, Runnable done) {
+    ClusterTerminal shell = main.commands().terminal();
+    String line = "vi " + DockerCommandLine.quote(edit.path());
+    Action open = Action.Command.of(shell.name(), new Target.Node(edit.node()), line);
+    step(
+        new Step(Optional.empty(), 0, open, Optional.empty(), edit.line()),
+        0,
+        () -> {
+          if (evidence.getLast().evidence() instanceof Evidence.Command vi && !vi.failed()) {
+            evidence.removeLast();
+            show(new Evidence.Edit(edit.node(), edit.path(), changed.excerpt()));
+          }
+          done.run();
+        });
+    Runnable write =
+        () -> {
+          if (shell.isEditing()) {
+            var _ = shell.run(edit.node(), ":wq\n" + changed.text());
+          }
+        };
+    main.steps().after(0, () -> when(() -> shell.isEditing() || main.steps().ended(), write));
+  }
+
+  /**
+   * Runs a step on its side, and records its evidence.
+   *
+   * @param retryUntilNanos the virtual time until which a failure leads to another try
+   */
+  private void step(Step written, long retryUntilNanos, Runnable done) {
+    boolean beside = swarm.isPresent() && written.action() instanceof Action.Docker;
+    Step step = beside ? stages.of(true).renamed(written) : written;
+    Side side = beside ? swarm.get() : main;
     StepSequence steps = side.steps();
     EvidenceRecorder recorder = side.recorder();
     stages.catchUp();
@@ -140,16 +237,27 @@ final class LessonActionRunner {
               steps.ended()
                   ? steps.error()
                   : Optional.of("still running after " + Durations.format(LessonAction.MAX_NANOS));
+          if (error.isPresent() && stage.nowNanos() + RETRY_NANOS < retryUntilNanos) {
+            main.steps().after(RETRY_NANOS, () -> step(written, retryUntilNanos, done));
+            return;
+          }
           error.ifPresent(
               text -> problems.accept(new LessonProblem(step.line(), step.action() + ": " + text)));
           evidence.add(recorder.command(step.action(), error));
+          noteSavedOutput(step, evidence.getLast().evidence().lines());
           done.run();
         };
     main.steps().after(0, () -> when(orTimeout(steps::ended), record));
   }
 
-  private void until(LessonAction.Until until, Side side, Runnable done) {
+  private void noteSavedOutput(Step step, List<String> lines) {
+    if (step.action() instanceof Action.Command command && command.as().isPresent()) {
+      String reference = "${" + command.as().get() + "}";
+      savedOutputs.compute(reference, (_, _) -> lines.size() == 1 ? lines.getFirst() : null);
+    }
+  }
 
+  private void until(LessonAction.Until until, Side side, Runnable done) {
     Condition condition = until.condition();
     activity = "Waiting for the cluster";
     long startNanos = stage.nowNanos();

@@ -437,7 +437,12 @@ public final class LessonPlay {
 
   /** Returns the commands and faults that solve this step's task. */
   public List<Step> solution() {
-    return learner.judge().solution();
+    return learner.judge().solution().stream().map(actions::spelledOut).toList();
+  }
+
+  /** Returns the commands and edits that solve this step's task, without output. */
+  public List<Evidence> solutionOutline() {
+    return actions.outline(step().task().map(LessonStep.Task::solution).orElse(List.of()));
   }
 
   /** Says in words what the task still lacks, such as "m2 is still running."; may be empty. */

@@ -27,6 +27,7 @@ final class TaskJudge {
   private final SimStage stage;
   private final Optional<Condition> goal;
   private final List<Step> solution;
+  private final boolean edits;
 
   /** The machines and tasks of the solution's faults, as they were when the step began. */
   private final List<Pointer> targets;
@@ -40,6 +41,10 @@ final class TaskJudge {
             .flatMap(action ->
                 action instanceof LessonAction.Run run ? Stream.of(run.step()) : Stream.empty())
             .toList();
+    this.edits =
+        task.stream()
+            .flatMap(one -> one.solution().stream())
+            .anyMatch(LessonAction.Edit.class::isInstance);
     this.targets = faults().flatMap(fault -> targets(fault).stream()).distinct().toList();
   }
 
@@ -116,7 +121,7 @@ final class TaskJudge {
     boolean hasLine =
         solution.stream()
             .anyMatch(step -> step.action() instanceof Action.Command command && command.isShell());
-    return goal.isPresent() && (hasLine || commands().anyMatch(typed::sameGroup));
+    return goal.isPresent() && (hasLine || edits || commands().anyMatch(typed::sameGroup));
   }
 
   /** Says what is wrong with a fault that the task does not accept. */

@@ -311,6 +311,78 @@ class LessonPlayTest {
     assertTrue(play.mistake().orElseThrow().text().contains("`docker service rm web`"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          below: c, add: x  | ' b;   c: 1;+  x; d; e'         | 'a;b;  c: 1;  x;d;e;f'
+          remove: c, add: x | ' a; b;-  c: 1;+  x; d; e'      | 'a;b;  x;d;e;f'
+          remove: f         | ' d; e;-f'                      | 'a;b;  c: 1;d;e'
+          """)
+  void editShowsTheChangedLineWithItsContext(String change, String excerpt, String file)
+      throws ScenarioException {
+    LessonPlay play =
+        started(
+            """
+            then: [{on: m1, shell: 'printf "%%s\\n" a b "  c: 1" d e f > my'},
+              {on: m1, edit: my, %s}, {on: m1, shell: cat my}]
+            """
+                .formatted(change),
+            42);
+    play.settle();
+
+    assertEquals(List.of(), play.result().orElseThrow().problems());
+    assertEquals(
+        new Evidence.Edit("m1", "my", List.of(excerpt.split(";", -1))),
+        play.evidence().get(1).evidence());
+    assertEquals(file, String.join(";", play.evidence().get(2).evidence().lines()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "m1, my, no line begins with",
+    "m1, other, No such file",
+    "m9, my, there is no machine m9"
+  })
+  void editThatFindsNoLineIsAProblem(String node, String path, String why)
+      throws ScenarioException {
+    LessonPlay play =
+        started(
+            "then: [{on: m1, shell: echo a > my}, {on: %s, edit: %s, remove: b}]"
+                .formatted(node, path),
+            42);
+    play.settle();
+
+    String problems = play.result().orElseThrow().problems().toString();
+    assertTrue(problems.contains(why), problems);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 0", "never, 1"})
+  void retryShowsOnlyItsLastTry(String expected, int problems) throws ScenarioException {
+    LessonPlay play =
+        started(
+            "then: {retry: {on: m1, shell: 'echo >> my; wc -l < my', shows: '%s'}}"
+                .formatted(expected),
+            42);
+    play.settle();
+
+    assertEquals(1, play.evidence().size());
+    assertEquals(problems, play.result().orElseThrow().problems().size());
+  }
+
+  @Test
+  void printedCommandIsShownInPlaceOfItsName() throws ScenarioException {
+    LessonPlay play =
+        started("then: [{on: m1, shell: echo echo hi, as: LINE}, {on: m2, shell: '${LINE}'}]", 42);
+    play.settle();
+
+    assertEquals(
+        new Evidence.Command("m2", "echo hi", List.of("hi"), false),
+        play.evidence().getLast().evidence());
+  }
+
   private static LessonPlay started(String step, long seed) throws ScenarioException {
     LessonScript lesson = lesson(step);
     return LessonPlay.alone(

@@ -66,6 +66,18 @@ final class LessonKeys {
                       + " votes and reasons. `messages` shows appends, disk writes,"
                       + " acknowledgements and commits since the latest command or fault"),
               IN),
+          List.of(
+              required(
+                  "edit", TEXT.as("path"), "changes one line of a file, and shows that change"),
+              required("on", TEXT.as("machine"), "beside `edit`: the machine that has the file"),
+              optional("below", TEXT, "beside `edit`: the start of the line that `add` follows"),
+              optional("remove", TEXT, "beside `edit`: the start of the line to remove or replace"),
+              optional("add", TEXT, "beside `edit`: the new line, which gets that line's indent")),
+          List.of(
+              required(
+                  "retry",
+                  StepKeys.UNTIMED.as("a command"),
+                  "repeats a command every 5 s until it ends as expected, and shows the last try")),
           List.of(required("file", TEXT.as("path"), "shows one of the `files`")),
           List.of(
               required(
