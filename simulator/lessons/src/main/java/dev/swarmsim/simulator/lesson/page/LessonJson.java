@@ -136,6 +136,7 @@ public final class LessonJson {
         .put("text", play.texts().task())
         .put("commands", task.commands())
         .put("words", play.solution().stream().map(TypedStep::words).toList())
+        .put("solution", play.solutionOutline().stream().map(one -> evidence(one).build()).toList())
         .put("goal", task.goal().map(Condition::text).orElse(""))
         .put("targets", targets(play.taskTargets()))
         .put(
