@@ -53,6 +53,19 @@ public interface ClusterView {
     return List.of();
   }
 
+  /** Returns the names of a machine's running containers that belong to no workload. */
+  default List<String> standaloneContainers(String node) {
+    return List.of();
+  }
+
+  /**
+   * Returns the TCP ports that a machine's running containers publish without the need for a
+   * manager, each with the name of its standalone container or workload.
+   */
+  default Map<Integer, String> openPorts(String node) {
+    return Map.of();
+  }
+
   /** Returns the machine of each running unit, by workload. */
   default Map<String, List<String>> placement() {
     var nodes = new TreeMap<String, List<String>>();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +53,27 @@ public final class ContainerRuntime {
   /** Returns the standalone containers. */
   public StandaloneContainers standalone() {
     return standalone;
+  }
+
+  /** Returns the standalone containers that run. */
+  public Stream<Container> runningStandalone() {
+    return standalone.all().stream()
+        .filter(one -> one.lifecycle().runs())
+        .map(StandaloneContainer::container);
+  }
+
+  /** Returns the TCP ports that some containers publish, each with a name for its container. */
+  public static Map<Integer, String> tcpPorts(
+      Stream<Container> containers, Function<Container, String> name) {
+    var ports = new TreeMap<Integer, String>();
+    for (Container container : containers.toList()) {
+      for (PortConfig port : container.task().getEndpoint().getPortsList()) {
+        if (port.getProtocol() == PortConfig.Protocol.TCP && port.getPublishedPort() > 0) {
+          ports.put(port.getPublishedPort(), name.apply(container));
+        }
+      }
+    }
+    return ports;
   }
 
   public Volumes volumes() {

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.disk.DiskFaultState;
 import dev.swarmsim.simulator.net.LinkId;
 import dev.swarmsim.simulator.net.LinkSet;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -40,9 +41,14 @@ final class DiagramMachines {
   private long unreadDueNanos = Long.MAX_VALUE;
   private final DiagramRows rows;
   private final ClusterView look;
+  private final Facts facts;
   private final DiagramWorkloads workloads;
   private final Runnable readAllContainers;
   private final Map<String, List<String>> containers = new HashMap<>();
+
+  /** By machine, for those that have any. */
+  private final Map<String, Map<Integer, String>> unlistedPorts = new TreeMap<>();
+
   private LinkSet slow;
   private WorldChange last = WorldChange.NONE;
 
@@ -52,7 +58,8 @@ final class DiagramMachines {
   private long nextPollNanos;
   private int containerCount;
 
-  DiagramMachines(DiagramRows rows, ClusterView look, DiagramWorkloads workloads) {
+  DiagramMachines(DiagramRows rows, ClusterView look, Facts facts, DiagramWorkloads workloads) {
+    this.facts = facts;
     this.workloads = workloads;
     this.rows = rows;
     this.look = look;
@@ -205,7 +212,29 @@ final class DiagramMachines {
     nextPollNanos = look.nowNanos() + POLL_NANOS * (1 + size / POLLED_PER_SECOND);
   }
 
+  /** Returns the open ports that the managers do not know, for each machine that has any. */
+  Map<String, Map<Integer, String>> unlistedPorts() {
+    return unlistedPorts;
+  }
+
+  private void readUnlisted(String name) {
+    List<String> standalone = look.standaloneContainers(name);
+    boolean listed = facts.node(name) != Facts.NodeState.NONE;
+    var ports = new TreeMap<Integer, String>();
+    if (!listed || !standalone.isEmpty()) {
+      ports.putAll(look.openPorts(name));
+      ports.values().removeIf(owner -> listed && !standalone.contains(owner));
+    }
+    unlistedPorts.compute(name, (_, _) -> ports.isEmpty() ? null : ports);
+    if (!standalone.isEmpty()) {
+      rows.set("standalone", name, standalone);
+    } else if (rows.has("standalone", name)) {
+      rows.remove("standalone", name);
+    }
+  }
+
   private void readContainers(String name) {
+    readUnlisted(name);
     List<String> now = look.runningUnits(name);
     List<String> before = Objects.requireNonNullElse(containers.put(name, now), List.of());
     if (now.equals(before)) {

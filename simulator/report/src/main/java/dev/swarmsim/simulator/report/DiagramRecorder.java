@@ -198,6 +198,7 @@ public final class DiagramRecorder implements ClusterObserver {
   private void pollMachines() {
     rows.advanceTo(look.nowNanos());
     machines.poll();
+    visitors.pollIfUnlistedChanged();
     hasUnreadContainers = false;
     writeQuorum(tracker.poll());
     machines.readDisks(tracker.quorum().voters());
@@ -211,11 +212,11 @@ public final class DiagramRecorder implements ClusterObserver {
     this.cluster = cluster;
     look = cluster.view();
     rows.advanceTo(look.nowNanos());
-    machines = new DiagramMachines(rows, look, workloads);
+    machines = new DiagramMachines(rows, look, cluster.facts(), workloads);
     rows.set("orchestrator", "", cluster.orchestrator().name());
     store = cluster.drawOn(new Canvas());
     logs = new DiagramLogs(rows, store, cluster.orchestrator().words());
-    visitors = new DiagramVisitors(rows, cluster, store);
+    visitors = new DiagramVisitors(rows, cluster, store, machines::unlistedPorts);
     tracker = new QuorumTracker(look);
     cluster.infrastructure().queue().instants().observe(this::readContainers);
     machines.changed(look.machines());

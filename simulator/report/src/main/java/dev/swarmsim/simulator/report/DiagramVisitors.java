@@ -10,11 +10,13 @@ import dev.swarmsim.simulator.cluster.meter.Visitors;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -29,9 +31,19 @@ final class DiagramVisitors {
   private final ObjectDrawing objects;
   private final SimCluster cluster;
   private final Visitors visitors;
+  private final Supplier<Map<String, Map<Integer, String>>> unlisted;
+  private Map<String, Map<Integer, String>> writtenUnlisted = Map.of();
   private List<Visitors.OfPort> written = List.of();
 
-  DiagramVisitors(DiagramRows rows, SimCluster cluster, ObjectDrawing objects) {
+  /**
+   * @param unlisted supplies, by machine, the open ports that the managers do not know
+   */
+  DiagramVisitors(
+      DiagramRows rows,
+      SimCluster cluster,
+      ObjectDrawing objects,
+      Supplier<Map<String, Map<Integer, String>>> unlisted) {
+    this.unlisted = unlisted;
     this.rows = rows;
     this.objects = objects;
     this.cluster = cluster;
@@ -42,6 +54,30 @@ final class DiagramVisitors {
   /** Reads the routes now, without waiting for the meter. */
   void poll() {
     write(visitors.read());
+  }
+
+  /** The machines may be read after the meter has seen their change. */
+  void pollIfUnlistedChanged() {
+    if (!unlisted.get().equals(writtenUnlisted)) {
+      poll();
+    }
+  }
+
+  private List<Visitors.OfPort> withUnlisted(List<Visitors.OfPort> listed) {
+    writtenUnlisted = new TreeMap<>(unlisted.get());
+    var machines = new TreeMap<Integer, List<String>>();
+    writtenUnlisted.forEach((machine, ports) ->
+        ports
+            .keySet()
+            .forEach(port -> machines.computeIfAbsent(port, _ -> new ArrayList<>()).add(machine)));
+    listed.forEach(port -> machines.remove(port.port()));
+    var all = new ArrayList<>(listed);
+    machines.forEach((port, open) -> {
+      if (all.size() < MAX_PORTS) {
+        all.add(visitors.readUnlisted(port, writtenUnlisted.get(open.getFirst()).get(port), open));
+      }
+    });
+    return all;
   }
 
   @SuppressWarnings("deprecation") // An older plug-in names its ports only in its drawing.
@@ -57,7 +93,8 @@ final class DiagramVisitors {
     return ports.subList(0, Math.min(MAX_PORTS, ports.size()));
   }
 
-  private void write(List<Visitors.OfPort> ports) {
+  private void write(List<Visitors.OfPort> listed) {
+    List<Visitors.OfPort> ports = withUnlisted(listed);
     if (ports.equals(written)) {
       return;
     }

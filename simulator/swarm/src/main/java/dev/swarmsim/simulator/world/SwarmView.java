@@ -4,6 +4,8 @@ import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.VisitorPath;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.inspect.PageText;
@@ -13,9 +15,12 @@ import dev.swarmsim.simulator.run.CutLinks;
 import dev.swarmsim.simulator.run.MachineMap;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.world.daemon.Daemon;
+import dev.swarmsim.simulator.world.node.Machine;
 import dev.swarmsim.simulator.world.node.MachineStates;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The machines and managers of a swarm, as every orchestrator shows them. */
 public record SwarmView(SimWorld world) implements ClusterView {
@@ -72,6 +77,27 @@ public record SwarmView(SimWorld world) implements ClusterView {
   @Override
   public List<String> runningUnits(String node) {
     return world.runningTasks(node);
+  }
+
+  @Override
+  public List<String> standaloneContainers(String node) {
+    return standalone(node).map(Container::name).toList();
+  }
+
+  @Override
+  public Map<Integer, String> openPorts(String node) {
+    Machine machine = world.machine(node);
+    Stream<Container> ofTasks =
+        machine.containers().tasks().all().stream()
+            .filter(one -> machine.powered() && one.state() == Container.State.RUNNING);
+    return ContainerRuntime.tcpPorts(
+        Stream.concat(ofTasks, standalone(node)),
+        one -> one.isOwn() ? one.name() : one.task().getServiceAnnotations().getName());
+  }
+
+  private Stream<Container> standalone(String node) {
+    Machine machine = world.machine(node);
+    return machine.powered() ? machine.containers().runningStandalone() : Stream.empty();
   }
 
   @Override

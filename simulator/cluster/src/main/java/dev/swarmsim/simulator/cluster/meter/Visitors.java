@@ -79,6 +79,14 @@ public record Visitors(SimCluster cluster, Supplier<List<PublishedPort>> ports) 
     return List.copyOf(visited);
   }
 
+  /**
+   * Returns the state of a port that the managers do not list, and that some machines have open.
+   */
+  public OfPort readUnlisted(int port, String workload, List<String> machines) {
+    var open = new PublishedPort(port, workload, machines::contains);
+    return visit(open, entries(machines, MAX_ENTRIES), machines.size());
+  }
+
   private static List<String> entries(List<String> all, long affordable) {
     if (all.size() <= Math.min(MAX_ENTRIES, affordable)) {
       return all;

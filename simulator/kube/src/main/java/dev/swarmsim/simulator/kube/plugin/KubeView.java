@@ -10,6 +10,8 @@ import dev.swarmsim.simulator.cluster.NodeStates;
 import dev.swarmsim.simulator.cluster.VisitorPath;
 import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
 import dev.swarmsim.simulator.container.Route;
+import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.inspect.NodePage;
 import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.kube.KubeNode;
@@ -22,6 +24,7 @@ import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.run.NodeView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -79,6 +82,23 @@ record KubeView(KubeSoftware software, Injectors faults) implements ClusterView 
   @Override
   public List<String> runningUnits(String node) {
     return runningPods(node).map(pod -> PodNames.workload(pod) + "." + PodNames.slot(pod)).toList();
+  }
+
+  @Override
+  public List<String> standaloneContainers(String node) {
+    return standalone(node).map(Container::name).toList();
+  }
+
+  @Override
+  public Map<Integer, String> openPorts(String node) {
+    return ContainerRuntime.tcpPorts(standalone(node), Container::name);
+  }
+
+  private Stream<Container> standalone(String node) {
+    PodHost host = software.node(node).host();
+    return host.machine().powered()
+        ? host.containers().runningStandalone().filter(one -> PodNetwork.podName(one).isEmpty())
+        : Stream.empty();
   }
 
   @Override
