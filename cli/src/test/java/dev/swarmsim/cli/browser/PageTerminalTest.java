@@ -3,6 +3,7 @@ package dev.swarmsim.cli.browser;
 import static dev.swarmsim.cli.browser.DrawingTest.texts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
@@ -17,20 +18,83 @@ class PageTerminalTest {
   private static final String THREE = "managers: 3, workers: 2";
 
   @Test
-  void everyValueOfATableIsUnderItsHeadingOnAPhone() throws Exception {
+  void tableKeepsItsTextAndColumnsOnAPhone() throws Exception {
     try (var page = new ServedPage(THREE, SEED, Browser.PHONE)) {
       Browser browser = page.browser;
       run(page, "docker node ls");
 
-      assertEquals(
-          List.of("ID", "HOSTNAME", "STATUS", "AVAILABILITY", "MANAGER STATUS", "ENGINE VERSION"),
-          texts(browser, "#output th"));
-      assertEquals(
-          List.of("Leader", "Reachable", "Reachable", "", ""),
-          texts(browser, "#output td:nth-child(5)"));
+      List<String> lines = copy(browser, "#output .columns").lines().toList();
+      assertEquals(6, lines.size());
+      assertEquals(lines.getFirst().indexOf("MANAGER STATUS"), lines.get(1).indexOf("Leader"));
+      assertTrue(lines.get(1).matches("\\w{25} \\*.*"), lines.get(1));
       assertEquals(
           true, browser.eval("document.documentElement.scrollWidth <= visualViewport.width"));
       assertEquals(List.of(), browser.accessibilityFindings());
+    }
+  }
+
+  @Test
+  void copyHasTheExactTextAndNoPrompt() throws Exception {
+    try (var page = new ServedPage(THREE, SEED, Browser.WIDE)) {
+      String line = "printf  ' a\\tb  \\n\\nc\\n'";
+      run(page, line);
+
+      assertEquals(line, copy(page.browser, "#output .typed"));
+      assertEquals(" a\tb  \n\nc", copy(page.browser, "#output .docker-output"));
+    }
+  }
+
+  @Test
+  void watchKeepsTheEarlierOutputAndClearRemovesIt() throws Exception {
+    try (var page = new ServedPage(THREE, SEED, Browser.WIDE)) {
+      Browser browser = page.browser;
+      run(page, "echo early");
+      browser.type("watch echo late");
+      browser.press("Enter");
+      browser.awaitText("#output", "Every 2.0s");
+      browser.click("#interrupt");
+      browser.awaitText("#output .note", "^C");
+      assertEquals("early", texts(browser, "#output .docker-output").getFirst());
+
+      browser.click("#docker-line");
+      browser.type("clear");
+      browser.press("Enter");
+
+      browser.await("!output.innerText");
+    }
+  }
+
+  @Test
+  void standardErrorIsRedOnlyIfTheLineFails() throws Exception {
+    try (var page = new ServedPage(THREE, SEED, Browser.WIDE)) {
+      run(page, "echo harmless >&2");
+      run(page, "echo fatal >&2; false");
+
+      assertEquals(List.of("harmless"), texts(page.browser, "#output .note"));
+      assertEquals(List.of("fatal"), texts(page.browser, "#output .error"));
+    }
+  }
+
+  @Test
+  void newestOutputStaysInViewInANarrowerWindow() throws Exception {
+    try (var page = new ServedPage(THREE, SEED, Browser.WIDE)) {
+      run(page, "for i in $(seq 30); do printf '%0100d\\n' $i; done");
+      run(page, "echo newest");
+
+      page.browser.resize(new Browser.Screen(500, 800, false));
+
+      page.browser.await(
+          "innerWidth === 500 && output.scrollHeight - output.scrollTop - output.clientHeight < 2");
+    }
+  }
+
+  @Test
+  void inputIsWideAndItsExampleNamesAMachineThatRuns() throws Exception {
+    try (var page = new ServedPage("managers: 1", SEED, new Browser.Screen(1366, 768, false))) {
+      page.browser.clickText("Terminal");
+
+      page.browser.await("page.terminal.input.placeholder === 'docker node ls, crash m1'");
+      page.browser.await("page.terminal.input.offsetWidth > terminal.offsetWidth * .7");
     }
   }
 
@@ -106,7 +170,7 @@ class PageTerminalTest {
           "page.terminal.input.dispatchEvent(new KeyboardEvent('keydown', {key: 'c', ctrlKey:"
               + " true}))");
 
-      browser.awaitText("#output .error", "^C");
+      browser.awaitText("#output .note", "^C");
       assertEquals(List.of("early"), texts(browser, "#output .docker-output"));
     }
   }
@@ -172,7 +236,7 @@ class PageTerminalTest {
 
       browser.eval("dispatchEvent(new Event('pagehide'))");
 
-      browser.awaitText("#output .error", "^C");
+      browser.awaitText("#output .note", "^C");
     }
   }
 
@@ -254,6 +318,13 @@ class PageTerminalTest {
     page.browser.press("Enter");
     page.passUntil(
         "document.querySelectorAll('#output .typed').length > before && !page.terminal.busy");
+  }
+
+  private static String copy(Browser browser, String selector) {
+    return (String)
+        browser.eval(
+            "getSelection().selectAllChildren(document.querySelector('%s')); String(getSelection())"
+                .formatted(selector));
   }
 
   private static Object typed(Browser browser) {

@@ -8,7 +8,7 @@ import {glyph} from "../ui/icons.js";
 import {centredOn, linePath} from "./geometry.js";
 
 const TRIP_MILLIS = 600;
-const GLYPHS = /** @type {const} */ ({good: "check", tight: "wait", bad: "cross", none: "wait"});
+const GLYPHS = /** @type {const} */ ({good: "check", tight: "wait", bad: "cross", none: "cross"});
 
 export class Operator {
   #state = html("div", {class: "actor-state"});

@@ -2,7 +2,7 @@
 /** @import {Cause} from "./causes.js" */
 /** @import {Election, Run} from "./run.js" */
 import {wordsOf} from "../orchestrators/table.js";
-import {outputView} from "../ui/docker-output.js";
+import {outputView} from "../ui/transcript.js";
 import {html} from "../ui/dom.js";
 import {capital, clockText, plural} from "../ui/format.js";
 import {roleChangeText} from "./causes.js";

@@ -145,7 +145,7 @@ export class Lanes {
    * @param {KeyboardEvent} event
    */
   onKey(event) {
-    const action = KEYS[event.key], typing = /** @type {Element} */ (event.target).matches("[type=search], select, .docker-table");
+    const action = KEYS[event.key], typing = /** @type {Element} */ (event.target).matches("[type=search], select, .columns");
     if (!action || typing || event.ctrlKey || event.metaKey || event.altKey) return false;
     event.preventDefault();
     this.actions[action](event.shiftKey);

@@ -2,7 +2,7 @@
 /** @import {Command, Line} from "../model/types.js" */
 /** @import {Run} from "./run.js" */
 import {indexAt} from "../model/recording.js";
-import {outputView} from "../ui/docker-output.js";
+import {outputView} from "../ui/transcript.js";
 import {html, setChildren} from "../ui/dom.js";
 import {clockText} from "../ui/format.js";
 

@@ -1,7 +1,7 @@
-// Draws what a lesson's actions showed: output, listings, sentences about the quorum, and charts.
+// Draws what a lesson's actions showed: output, edits, listings, sentences about the quorum, and charts.
 /** @import {Chart, Evidence} from "./state.js" */
-import {outputView} from "../ui/docker-output.js";
 import {html} from "../ui/dom.js";
+import {commandView, editView, outputView} from "../ui/transcript.js";
 import {chartView} from "./chart.js";
 
 /**
@@ -9,7 +9,7 @@ import {chartView} from "./chart.js";
  * @returns {HTMLElement}
  */
 export function evidenceView(shown) {
-  const {kind, title, lines, failed} = shown;
+  const {kind, title, lines, failed, node, command = ""} = shown;
   switch (kind) {
     case "picture":
       return html("p", {class: "lesson-note"}, lines.join(" "));
@@ -18,10 +18,11 @@ export function evidenceView(shown) {
         html("p", {class: "lesson-note"}, lines.at(-1)), folded("The numbers", lines.slice(0, -1)));
     case "listing":
       return folded(title, lines);
+    case "edit":
+      return html("div", {class: "lesson-edit"}, editView(title, lines));
     default:
-      // The option only chooses the columns.
-      return html("div", {class: failed ? "lesson-output failed" : "lesson-output"},
-        html("b", {}, title.replace(/ --format '[^']*'/, " --format …")), lines.length > 0 && outputView(lines.join("\n")));
+      return html("div", {class: "lesson-output"}, node ? commandView(`${node} $`, command, true) : html("div", {class: "lesson-label"}, title),
+        lines.length > 0 && outputView(lines.join("\n"), failed ? "error" : undefined));
   }
 }
 

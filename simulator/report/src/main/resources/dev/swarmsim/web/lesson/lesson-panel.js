@@ -2,10 +2,10 @@
 /** @import {Evidence, Remark, State, Task} from "./state.js" */
 /** @import {Answer} from "../course/progress.js" */
 import {reviewOf, rich} from "../course/review.js";
-import {CLIENTS} from "../orchestrators/table.js";
 import {arrange, differs, html, spoken} from "../ui/dom.js";
 import {clockText, plural} from "../ui/format.js";
 import {glyph} from "../ui/icons.js";
+import {commandView, editView} from "../ui/transcript.js";
 import {evidenceView} from "./lesson-evidence.js";
 import {isDerailed} from "./state.js";
 
@@ -180,23 +180,28 @@ function sentence({at, text, targets}, scene) {
  * @param {Evidence} shown
  * @param {State} state
  */
-function isWorthShowing({kind, title, lines, failed}, {layers}) {
+function isWorthShowing({kind, title, lines, failed, node}, {layers}) {
   if (kind === "picture") return !layers;
-  return title.includes(" $ ") ? !layers || failed || !/ (--quiet|-q) /.test(title) : lines.length > 0;
+  return node ? !layers || failed || !/ (--quiet|-q) /.test(title) : lines.length > 0;
 }
 
 /**
  * @param {Task} task
  * @param {boolean} live
  */
-function taskBox({text, words, commands, goal, targets}, live) {
+function taskBox({text, words, solution, goal, targets}, live) {
   const verbs = new Set(words.map(line => line.split(" ")[0])), [verb] = verbs;
   const item = verbs.size === 1 && targets.length > 0 && MENU_ITEMS[verb];
   const typed = live && goal && words.flatMap((line, index) => [index ? ", then " : "", html("code", {}, line)]);
-  const how = CLIENTS.some(({program}) => verbs.has(program)) ? html("pre", {}, commands.join("\n"))
+  const how = solution.length ? html("div", {class: "lesson-solution"}, solution.map(solutionView))
     : item ? html("p", {}, `Click ${targets.map(nameOf).join(" or ")}, then ${item}.`, typed && [" Or type ", ...typed, "."])
       : typed && html("p", {}, "In the terminal, that is ", typed, ".");
   return html("div", {class: "lesson-task"}, html("p", {}, html("b", {}, "Your turn: "), rich(text)), how);
+}
+
+/** @param {Evidence} part */
+function solutionView({kind, title, lines, node, command = ""}) {
+  return kind === "edit" ? editView(title, lines) : commandView(node ? `${node} $` : "$", command);
 }
 
 /** @param {State} state */

@@ -8,11 +8,13 @@
 
 /**
  * @typedef {object} Evidence
- * @property {"command" | "listing" | "picture" | "chart"} kind
+ * @property {"command" | "edit" | "listing" | "picture" | "chart"} kind
  * @property {number} at
  * @property {string} title
- * @property {string[]} lines
+ * @property {string[]} lines those of an edit begin with "+", "-" or a space
  * @property {boolean} [failed]
+ * @property {string} [node] where a command has run; empty for a fault or a file
+ * @property {string} [command] as it is typed
  */
 
 /**
@@ -28,6 +30,7 @@
  * @property {string} text
  * @property {string[]} words the solution, as a learner types it
  * @property {string[]} commands the solution, with the machine of each docker command
+ * @property {Evidence[]} solution its commands and edits, without output; empty if it has only faults
  * @property {string} goal empty if only the solution counts; never shown
  * @property {string[]} targets
  */

@@ -58,11 +58,14 @@ export class CommandInput {
     this.set(`${text}\n${this.element.value}`);
   }
 
-  /** @param {Frame} frame */
-  show(frame, takesFaults = true) {
+  /**
+   * @param {Frame} frame
+   * @param {string} fault an example; empty for none
+   */
+  show(frame, fault) {
     this.#frame = frame;
-    const {command, machine} = frame.orchestrator.examples;
-    this.#examples = [command && this.#withProgram(command), takesFaults && `crash ${machine}`].filter(Boolean).join(", ");
+    const {command} = frame.orchestrator.examples;
+    this.#examples = [command && this.#withProgram(command), fault].filter(Boolean).join(", ");
     this.#draw();
   }
 
@@ -88,7 +91,6 @@ export class CommandInput {
   #draw() {
     const typed = this.element.value, frame = this.#frame;
     this.element.rows = Math.min(MAX_ROWS, typed.split("\n").length);
-    this.#form.classList.toggle("long", this.element.rows > 1 || typed.length > 30);
     if (!frame) return;
     this.element.placeholder = this.#names.container ? "exit leaves it" : this.#examples;
     const commands = this.#names.container ? IN_CONTAINER : frame.orchestrator.suggestions(frame).map(words => this.#withProgram(words));

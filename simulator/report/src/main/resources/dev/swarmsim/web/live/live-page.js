@@ -125,11 +125,11 @@ export class LivePage {
     return reply;
   }
 
-  /** Returns the equivalent command. The command line reaches only the main branch at the root URL. */
+  /** Returns the prompt and the equivalent command. The command line reaches only the main branch at the root URL. */
   #describe(step) {
     const {state} = this.player.feed, words = step.startsWith("{") ? faultArguments(step) : step;
-    if (!host.isServer || this.branch !== MAIN || location.pathname !== "/" || words === step) return `$ ${words}`;
-    return `$ ${state.command} fault ${words}${location.port === DEFAULT_PORT ? "" : " --control " + location.host}`;
+    if (!host.isServer || this.branch !== MAIN || location.pathname !== "/" || words === step) return ["$", words];
+    return ["$", `${state.command} fault ${words}${location.port === DEFAULT_PORT ? "" : " --control " + location.host}`];
   }
 
   /** Prepares for a line of the terminal, whose later requests must reach the same branch. */
@@ -149,7 +149,7 @@ export class LivePage {
 
   /** Sends a request of earlier work again; see Terminal.repeat. */
   repeat(input, branch) {
-    const {path, on, body} = input, typed = path === "step" ? this.#describe(body) : `${on}$ ${path === "shell" ? "" : path + " "}${body.trimEnd()}`;
+    const {path, on, body} = input, typed = path === "step" ? this.#describe(body) : [`${on}$`, `${path === "shell" ? "" : path + " "}${body.trimEnd()}`];
     this.terminal.now = input.at;
     return this.terminal.repeat(typed, input, this.#connection(branch));
   }
@@ -158,7 +158,7 @@ export class LivePage {
   async run(program, node, line) {
     if (this.task.isExercise) return this.terminal.type(`${program} ${line}`, node);
     if (!await this.beginAction()) return NOT_SENT;
-    const reply = this.terminal.execute(`${node}$ ${program} ${line}`, () => this.post(`${program}?on=${encodeURIComponent(node)}`, line));
+    const reply = this.terminal.execute([`${node}$`, `${program} ${line}`], () => this.post(`${program}?on=${encodeURIComponent(node)}`, line));
     this.player.draw();
     return reply;
   }
@@ -171,7 +171,7 @@ export class LivePage {
 
   async explain(subject) {
     const {ok, text} = await this.#explanation(subject);
-    this.terminal.print(`Why? ${subject}`, ok ? text : "", ok ? "" : text);
+    this.terminal.print(["", `Why? ${subject}`], ok ? text : "", ok ? "" : text);
     this.panels.open("terminal");
     this.terminal.reveal();
   }

@@ -17,11 +17,11 @@ export function installSplitView(page) {
     }
     /** @type {string[]} */
     const untranslated = page.isSplit && page.otherState?.untranslated || [];
-    if (untranslated.length > said) page.terminal.print("Notes on this Kubernetes", "", untranslated.slice(said).join("\n"));
+    if (untranslated.length > said) page.terminal.print(["", "Notes on this Kubernetes"], "", untranslated.slice(said).join("\n"), 0);
     said = untranslated.length;
     /** @type {string[]} */
     const missed = page.isSplit && page.otherState?.missed || [];
-    if (missed.length > warned) page.terminal.print("No figures to compare", "", missed.slice(warned).join("\n"));
+    if (missed.length > warned) page.terminal.print(["", "No figures to compare"], "", missed.slice(warned).join("\n"));
     warned = missed.length;
   });
   page.onChange(() => {

@@ -1,15 +1,16 @@
 // The terminal: sends each line to the shell of a machine, and shows its output. Each world has its own.
 /** @import {Command, Frame} from "../model/types.js" */
-import {ensure} from "../model/recording.js";
-import {outputView} from "../ui/docker-output.js";
+/** @import {Parts} from "../ui/transcript.js" */
+import {ensure, isKey} from "../model/recording.js";
 import {differs, html, setChildren, setText} from "../ui/dom.js";
 import {store, stored} from "../ui/stored.js";
+import {INTERRUPTED, commandView, outputView, resultViews} from "../ui/transcript.js";
 import {CommandInput} from "./command-input.js";
 import {edit, isEditing} from "./file-editor.js";
 
 /** @typedef {{ok: boolean, status: number, text: string}} Reply */
 /** @typedef {(method: string, path: string, body?: string) => Promise<Reply>} Connection sends a request to one branch */
-/** @typedef {["out" | "err", string][]} Parts */
+/** @typedef {[prompt: string, command: string]} Typed */
 
 /**
  * A command that has not ended.
@@ -19,13 +20,22 @@ import {edit, isEditing} from "./file-editor.js";
 
 const MAX_ENTRIES = 200;
 const POLL_MILLIS = 200;
-const INTERRUPTED = 130;
 
 /** Browsers open six connections to a server, and the feeds and time controls need three. */
 const MAX_RUNNING = 3;
 
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/**
+ * Returns a fault that would have an effect; empty if no machine runs.
+ *
+ * @param {Frame} frame
+ */
+function exampleFault({machines}) {
+  const up = machines.filter(({state}) => state === "up"), machine = up[1] ?? up[0];
+  return machine ? `crash ${machine.name}` : "";
+}
 
 export class Terminal {
   /** @type {CommandInput} */
@@ -54,6 +64,8 @@ export class Terminal {
   #scripted = new WeakMap();
   /** Whether the user has typed a line. */
   hasTyped = false;
+  /** Whether the newest output is in view, because the user has not scrolled away from it. */
+  #follows = true;
   #connect;
   #get;
   #onOutput;
@@ -74,9 +86,25 @@ export class Terminal {
       this.#nodeChosen = true;
       void this.#fetchNames();
     };
+    this.#keepPlaceOnResize();
     element("interrupt").onclick = () => this.#interrupt();
     element("enlarge").onclick = () => this.#enlarge(element("enlarge").ariaPressed !== "true");
     if (stored("large terminal")) this.#enlarge(true);
+  }
+
+  /** Lines wrap anew at another width, and the browser resets the position when the layout changes. */
+  #keepPlaceOnResize() {
+    const output = this.#output, size = () => `${output.clientWidth} ${output.clientHeight}`;
+    let known = size(), share = 0;
+    output.onscroll = () => {
+      if (size() !== known) return;
+      this.#follows = output.scrollTop + output.clientHeight > (this.#transcript.lastChild?.offsetTop ?? 0);
+      share = output.scrollTop / output.scrollHeight;
+    };
+    new ResizeObserver(() => {
+      known = size();
+      if (this.#follows) this.#scroll(); else output.scrollTop = share * output.scrollHeight;
+    }).observe(output);
   }
 
   get busy() { return this.#running.size > 0 && !isEditing(); }
@@ -145,15 +173,17 @@ export class Terminal {
   showScripted(commands) {
     const shown = this.#scripted.get(this.#transcript) ?? new Map(), counts = new Map();
     this.#scripted.set(this.#transcript, shown);
-    for (const {t, node, script, end, exit, output} of commands) {
+    for (const {t, node, script, saved, end, exit, output} of commands) {
       if (!script) continue;
       // A recording that is loaded again has new objects, and may lack the oldest.
       const key = `${t} ${counts.set(t, (counts.get(t) ?? 0) + 1).get(t)}`;
-      if (!shown.has(key)) shown.set(key, Object.assign(this.print(`${node}$ ${script}`), {className: "scripted"}));
+      if (!shown.has(key)) shown.set(key, Object.assign(this.print([`${node}$`, script]), {className: "scripted"}));
       const entry = shown.get(key);
       if (!entry || end === Infinity) continue;
       shown.set(key, null);
-      this.#fill(entry, [[exit ? "err" : "out", output || (exit ? `exit code ${exit}` : "")]]);
+      // A recording has both streams as one text.
+      this.#fill(entry, [[exit && exit !== INTERRUPTED ? "err" : "out", output]], exit);
+      if (saved !== undefined) entry.append(html("details", {}, html("summary", {}, "Saved in the editor"), outputView(saved)));
       this.#use();
       this.#scroll();
     }
@@ -169,8 +199,8 @@ export class Terminal {
       const waits = !hasOutput && !isEditing() && frame.orchestrator.clients.some(({program}) => entry.firstChild?.textContent?.includes(`${program} `));
       setText(note, paused ? "Time is paused. Press Play to let this command finish." : !waits ? "Running. Ctrl-C ends it." : `Waiting for the ${frame.words.cluster}…`);
     }
-    const {clients: [client], examples, takesCommands} = frame.orchestrator;
-    const hint = `This is a shell on the chosen machine. Type ${client ? `a ${client.program} command, ` : ""}${takesFaults ? `a fault such as crash ${examples.machine}, ` : ""}or help.`;
+    const {clients: [client], takesCommands} = frame.orchestrator, fault = takesFaults ? exampleFault(frame) : "";
+    const hint = `This is a shell on the chosen machine. Type ${client ? `a ${client.program} command, ` : ""}${fault && `a fault such as ${fault}, `}or help.`;
     if (frame.machines === this.#frame?.machines && this.#transcript.dataset.hint === hint) return;
     this.#transcript.dataset.hint = hint;
     this.#frame = this.#running.size ? null : frame;
@@ -178,19 +208,19 @@ export class Terminal {
     const usable = up.some(({manager}) => manager) ? up.filter(({manager}) => manager) : up;
     if (differs(this.#node, names)) setChildren(this.#node, names.map(name => new Option(name)));
     if (!this.#nodeChosen && !this.#running.size && usable.length && !usable.some(({name}) => name === this.#node.value)) this.#node.value = usable[0].name;
-    this.#line.show(frame, takesFaults);
+    this.#line.show(frame, fault);
   }
 
   /**
    * Adds a command with its output, and returns its element.
    *
-   * @param {string} typed
+   * @param {Typed} typed
    * @returns {HTMLElement}
    */
-  print(typed, out = "", err = "") {
-    const entry = this.#transcript.appendChild(html("div", {"data-at": this.now}, html("pre", {class: "typed"}, typed)));
+  print(typed, out = "", err = "", exit = err ? 1 : 0) {
+    const entry = this.#transcript.appendChild(html("div", {"data-at": this.now}, commandView(...typed)));
     if (this.#transcript.children.length > MAX_ENTRIES) this.#transcript.firstChild.remove();
-    this.#fill(entry, [["out", out], ["err", err]]);
+    this.#fill(entry, [["out", out], ["err", err]], exit);
     this.#scroll();
     return entry;
   }
@@ -207,7 +237,7 @@ export class Terminal {
       this.#line.set(text);
       return {ok: false, status: 0, text: ""};
     }
-    const reply = await this.execute(`${this.#entered.get(node) ? `${this.#entered.get(node)}#` : `${node}$`} ${text.trimEnd()}`, running => {
+    const reply = await this.execute([this.#entered.get(node) ? `${this.#entered.get(node)}#` : `${node}$`, text.trimEnd()], running => {
       this.#attend(running, send, node, id);
       return send("POST", `shell?on=${encodeURIComponent(node)}&id=${id}`, text);
     });
@@ -239,17 +269,15 @@ export class Terminal {
    * Repeats a request of earlier work. Its editor and its Ctrl-C are among the later requests, so
    * the user gets them only through the result, which is called once all are repeated.
    *
-   * @param {string} typed
+   * @param {Typed} typed
    * @param {{path: string, on: string, body: string}} input
    * @param {Connection} send
    */
   repeat(typed, {path, on, body}, send) {
     const id = Math.random().toString(36).slice(2), reply = send("POST", `${path}?${new URLSearchParams(on ? {on, id} : {})}`, body);
     this.hasTyped = true;
-    if (path === "step") {
-      this.print(typed);
-      return () => {};
-    }
+    if (path === "step") this.print(typed);
+    if (path === "step" || path === "shell" && isKey(body)) return () => {};
     if (path === "shell") [this.#node.value, this.#nodeChosen, this.#lastRepeated] = [on, true, id];
     /** @type {Running | undefined} */
     let own;
@@ -301,14 +329,13 @@ export class Terminal {
   /**
    * @param {Running} running
    * @param {Parts} parts
-   * @param {boolean} cleared
+   * @param {boolean} cleared whether it has begun a new screen, as watch does
    */
-  #update({entry, note}, parts, cleared) {
+  #update({entry, note}, parts, cleared, exit = 0) {
     const output = this.#output, follows = output.scrollHeight - output.scrollTop - output.clientHeight < output.clientHeight;
-    while (cleared && entry.previousSibling) entry.previousSibling.remove();
-    this.#fill(entry, parts);
+    this.#fill(entry, parts, exit);
     entry.append(note);
-    if (cleared) this.#scroll(); else if (follows) output.scrollTop = output.scrollHeight;
+    if (cleared && follows) this.#scroll(); else if (follows) output.scrollTop = output.scrollHeight;
   }
 
   /** Sends Ctrl-C to the newest line, and returns whether there is one. */
@@ -321,13 +348,13 @@ export class Terminal {
   /**
    * Shows a command while it runs.
    *
-   * @param {string} typed
+   * @param {Typed} typed
    * @param {(running: Running) => Promise<Reply>} send starts it
    */
   async execute(typed, send, maxRunning = MAX_RUNNING) {
     const entry = this.print(typed);
     /** @type {Running} */
-    const running = {entry, note: entry.appendChild(html("pre", {class: "waiting"}, "…"))};
+    const running = {entry, note: entry.appendChild(html("pre", {class: "printed waiting"}, "…"))};
     this.#running.add(running);
     this.#use();
     this.#scroll();
@@ -335,10 +362,12 @@ export class Terminal {
       ? {ok: false, status: 0, text: `${MAX_RUNNING} commands are still running. End one with Ctrl-C.`} : send(running);
     this.#drawInterrupt();
     const reply = await started;
-    const {out = "", err, exit = 0, parts = [["out", out], ["err", err]], cleared = false, incomplete = false} = reply.ok ? JSON.parse(reply.text) : {err: reply.text};
+    const {out = "", err, exit = 0, parts = [["out", out], ["err", err]], cleared = false, incomplete = false} = reply.ok ? JSON.parse(reply.text) : {err: reply.text, exit: 1};
     this.#running.delete(running);
     this.#drawInterrupt();
-    this.#update(running, [...parts, ["err", exit === INTERRUPTED ? "^C" : exit && !err ? `exit code ${exit}` : ""]], cleared);
+    // watch uses the alternate screen, and never ends with 0. So only clear removes the earlier output.
+    while (cleared && !exit && entry.previousSibling) entry.previousSibling.remove();
+    this.#update(running, parts, cleared, exit);
     running.note.remove();
     if (incomplete || cleared && !out && !err) entry.remove();
     if (!running.hasOutput) this.#scroll();
@@ -360,9 +389,10 @@ export class Terminal {
    *
    * @param {HTMLElement} entry
    * @param {Parts} parts
+   * @param {number} exit
    */
-  #fill(entry, parts) {
-    const views = parts.filter(([, text]) => text).map(([stream, text]) => stream === "out" ? outputView(text) : html("pre", {class: "error"}, text.trimEnd()));
+  #fill(entry, parts, exit) {
+    const views = resultViews(parts, exit);
     entry.replaceChildren(/** @type {Node} */ (entry.firstChild), ...views);
     if (views.length) this.#use();
   }
@@ -376,6 +406,7 @@ export class Terminal {
   /** Shows the newest output, from its first line if it is long: that has a table's headings. */
   #scroll() {
     const entry = this.#transcript.lastChild, echo = entry?.firstChild.offsetHeight ?? 0;
+    this.#follows = true;
     // Of a pasted block, only the end of the echo stays in view.
     this.#output.scrollTop = (entry?.offsetTop ?? 0) + Math.max(0, echo - this.#output.clientHeight / 3);
   }

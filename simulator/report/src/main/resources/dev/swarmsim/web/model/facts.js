@@ -3,6 +3,7 @@
 /** @import {Command, Machine, Picked, Process, State, Tone} from "./types.js" */
 import {CLIENTS, programOf} from "../orchestrators/table.js";
 import {clockText, nodeList, plural} from "../ui/format.js";
+import {INTERRUPTED} from "../ui/transcript.js";
 
 export const UNIT_STATES = {
   running: "running",
@@ -59,8 +60,9 @@ export function processState({name, state, leads}, orchestrator) {
  * @returns {{tone: Tone, text: string}}
  */
 export function outcomeOf({end, exit, output, committed}, t) {
-  const failed = end <= t && exit !== 0;
+  const interrupted = end <= t && exit === INTERRUPTED, failed = end <= t && exit !== 0 && !interrupted;
   if (committed <= t) return failed ? {tone: "tight", text: "committed, then failed"} : {tone: "good", text: "committed"};
+  if (interrupted) return {tone: "none", text: "interrupted"};
   if (failed) return {tone: "bad", text: FAILURES.find(([pattern]) => pattern.test(output))?.[1] ?? "failed"};
   return end <= t ? {tone: "good", text: "answered"} : {tone: "tight", text: "waiting"};
 }
@@ -91,7 +93,7 @@ export function factsOf({machines, quorum, orchestrator, words}, picked) {
   if (picked.kind === "task") {
     const {state, image, machine, status, error, evicted} = picked;
     return [
-      UNIT_STATES[state], [image, machine].filter(Boolean).join(" on "), status && `STATUS: ${status}`, error === status ? "" : error,
+      picked.standalone ? "a standalone container, which belongs to no " + words.workload : UNIT_STATES[state], [image, machine].filter(Boolean).join(" on "), status && `STATUS: ${status}`, error === status ? "" : error,
       evicted < Infinity ? `It tolerates its lost node until ${clockText(evicted, 0)}.` : "",
     ].filter(Boolean);
   }

@@ -6,6 +6,13 @@
 /** Flight time shown for a message that never arrives. */
 const LOST_FLIGHT = 1500;
 
+/**
+ * Returns whether a text goes to a line that runs, and is no command: Ctrl-C, or the end of an edit.
+ *
+ * @param {string} text
+ */
+export const isKey = text => /^(\^C|:q|:wq)(\s|$)/.test(text);
+
 /** Messages of one kind and link within this time form a burst. */
 const BURST = 200_000;
 
@@ -133,6 +140,7 @@ export class Recording {
 
   /** @param {Line} line */
   #logged(line) {
+    if (line.topic === "command" && isKey(line.text.replace(/^shell /, ""))) return;
     // The log counts each direction between all machines, but only the links of managers are drawn.
     if (line.topic === "fault") line.text = line.text.replace(/ \(\d+ links?\)$/, "");
     this.lines.push(line);
@@ -173,6 +181,11 @@ export class Recording {
    * @param {[string, string, string?]} value
    */
   #commandStarted(t, id, [node, line, script]) {
+    if (isKey(script ?? line)) {
+      const editor = this.commands.findLast(open => open.node === node && open.end === Infinity);
+      if (editor && script?.startsWith(":wq")) editor.saved = script.replace(/^:wq\n?/, "");
+      return;
+    }
     const command = {t, node, line, script, committed: Infinity, end: Infinity, exit: 0, output: ""};
     this.commands.push(command);
     this.#running.set(id, command);

@@ -143,8 +143,8 @@ class Story {
   /** @param {Command} command */
   #commandEnded(command) {
     this.#running.delete(command);
-    const {text} = outcomeOf(command, command.end);
-    if (command.exit) this.#tell(command.end, "bad", `${command.line.split(/ (?=-)/)[0]}: ${text}`);
+    const {tone, text} = outcomeOf(command, command.end);
+    if (command.exit && tone !== "good") this.#tell(command.end, tone === "none" ? tone : "bad", `${command.line.split(/ (?=-)/)[0]}: ${text}`);
   }
 
   /** @param {Change} change */

@@ -81,6 +81,7 @@
  * @property {number | null} side its side of a partition of the managers
  * @property {boolean} cutOff whether it reaches no other manager
  * @property {Unit[]} units
+ * @property {Unit[]} containers those that belong to no workload, as from docker run
  */
 
 /**
@@ -95,6 +96,7 @@
  * @property {number} evicted when a pod on a lost node will be deleted; Infinity for never
  * @property {number} patience how long a pod tolerates a lost node; Infinity for always
  * @property {boolean} reported whether the managers list it as running
+ * @property {boolean} [standalone] whether it is a container that belongs to no workload
  * @property {boolean} hasDisk whether it needs a persistent volume
  * @property {{text: string, certain: boolean} | null} obstacle why it or its replacement finds no node; not certain if it would fit alone
  * @property {Resources} requests
@@ -163,6 +165,7 @@
  * @property {string} node
  * @property {string} line
  * @property {string} [script] the whole text, if the scenario has run it and no user of the page
+ * @property {string} [saved] the text that its editor has saved, if the scenario has run it
  * @property {number} committed when its first change was acknowledged; Infinity for never
  * @property {number} end Infinity while it runs
  * @property {number} exit
@@ -204,6 +207,7 @@
  * @property {Revisions | null} revisions null while they do not matter
  * @property {Unit[]} unplaced
  * @property {Visits[]} visits
+ * @property {boolean} hasHadPort whether a port is open at any time of the recording
  * @property {number[]} namedIndexes those at which some log has had a major entry, at any time
  * @property {(member: Member, index: number) => EntryName | undefined} entryName
  * @property {(subject: string) => [t: number, what: string, why: string][]} historyOf see DiagramReasons.java
