@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the drawing explains: visitors, commands, logs, zones, networks and versions. */
 @Tag("slow")
@@ -64,6 +66,94 @@ class DrawingTest {
       page.pass(1, 2);
       page.browser.awaitText(".stage-sentence", "no working API server");
       page.browser.awaitText(".operator .actor-state", "can change nothing");
+    }
+  }
+
+  @Test
+  void containersAndVisitorsOutliveTheOnlyManagersDisk() throws Exception {
+    try (var page = new ServedPage("managers: 1, workers: 1", SEED, Browser.WIDE)) {
+      page.post(
+          "/docker", "service create -d --name web -p 80:80 --constraint node.role==worker nginx");
+      page.pass(1, 10);
+      page.post("/step", "{replace: m1}");
+      page.pass(1, 20);
+
+      page.browser.awaitText(
+          ".stage-sentence", "No manager has the swarm's data. 1 container is running on w1.");
+      assertEquals(List.of("web.1"), texts(page.browser, ".task.running"));
+      page.browser.awaitText(".visitors", "100 %");
+      assertEquals(List.of(), page.browser.problems());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"swarm", "kubernetes"})
+  void standaloneContainerIsDrawnWithItsVisitors(String orchestrator) throws Exception {
+    String cluster = "orchestrator: %s, managers: 1, workers: 1".formatted(orchestrator);
+    try (var page = new ServedPage(cluster, SEED, Browser.WIDE)) {
+      page.post("/shell", "ssh w1 docker run -d --name solo -p 8080:80 nginx");
+      page.pass(1, 20);
+
+      assertEquals(List.of("solo"), texts(page.browser, "[data-target='node:w1'] .task"));
+      page.browser.awaitText(".visitors", "100 %");
+      assertFalse(page.browser.text("#invitation").contains("Nothing runs"));
+      page.browser.click("[data-task=solo]");
+      page.browser.awaitText(".stage-menu", "a standalone container");
+
+      page.post("/shell", "ssh w1 docker rm -f solo");
+      page.pass(1, 5);
+      assertEquals(List.of(), texts(page.browser, ".machine .task"));
+      assertEquals(List.of(), page.browser.problems());
+    }
+  }
+
+  @Test
+  void visitorsAreDrawnOnceAPortHasBeenOpen() throws Exception {
+    try (var page = new ServedPage("managers: 1", SEED, Browser.WIDE)) {
+      page.createService(1);
+      assertEquals(true, page.browser.eval("!!document.querySelector('.no-visitors')"));
+
+      page.post("/docker", "service update -d --publish-add 80:80 web");
+      page.pass(1, 20);
+      page.post("/docker", "service update -d --publish-rm 80 web");
+      page.pass(1, 20);
+
+      page.browser.awaitText(".floor:not(.no-visitors) .visitors", "no open port");
+    }
+  }
+
+  @Test
+  void keysOfAnAnswerAreNoCommandsAndCtrlCIsNoFailure() throws Exception {
+    try (var page = new ServedPage("managers: 1", SEED, Browser.WIDE)) {
+      Browser browser = page.browser;
+      String scenario =
+          """
+          scenario: 1
+          name: keys
+          cluster: {managers: 1}
+          about: Nothing is broken.
+          exercise:
+            title: Keys
+            start: 5s
+            goals: [{text: It has web, if: replicas(web) == 1}]
+            answer:
+              until: 20s
+              lines:
+                - {at: 10s, on: m1, shell: vi a.txt}
+                - {at: 11s, on: m1, shell: ":wq\\nsaved text"}
+                - {at: 12s, on: m1, shell: watch docker node ls}
+                - {at: 15s, on: m1, shell: ^C}
+          """;
+      browser.eval(
+          ("page.post('scenario?paused=true', %s).then(reply => reply.ok"
+                  + " ? page.showBranch(JSON.parse(reply.text).id) : Promise.reject(reply.text))")
+              .formatted(Json.compact(scenario)));
+      page.passUntil("document.querySelector('#output .note')");
+
+      browser.awaitText(".command", "node lsinterrupted");
+      assertEquals(List.of("vi a.txt", "watch docker node ls"), texts(browser, "#output .typed"));
+      assertEquals(List.of(), texts(browser, "#output .error"));
+      browser.awaitText("#output details", "saved text");
     }
   }
 

@@ -78,8 +78,8 @@ const cardWidth = machines => Math.min(10, Math.max(5.6, ...machines.map(({name}
  * @returns {ChipSize}
  */
 function chipSize(machines) {
-  const most = Math.max(0, ...machines.map(({units}) => units.length)), crowded = machines.length > MAX_ROOMY_WORKERS + 3;
-  const all = machines.flatMap(({units}) => units), numbered = all.every(({slot, workload}) => /^\d+$/.test(slot) && workload === all[0].workload);
+  const most = Math.max(0, ...machines.map(({units, containers}) => units.length + containers.length)), crowded = machines.length > MAX_ROOMY_WORKERS + 3;
+  const all = machines.flatMap(({units, containers}) => [...units, ...containers]), numbered = all.every(({slot, workload}) => /^\d+$/.test(slot) && workload === all[0].workload);
   if (crowded) return most <= 3 ? "numbers" : "dots";
   if (most <= 6) return "names";
   if (numbered) return most <= 16 ? "numbers" : "dots";
@@ -148,7 +148,7 @@ export class Floor {
     }
     this.#visitors.element.hidden = !layers.has("visitors");
     this.#operator.element.hidden = this.#operator.bubble.hidden = !layers.has("operator");
-    this.element.classList.toggle("no-visitors", shy && !frame.workloads.length);
+    this.element.classList.toggle("no-visitors", shy && (!frame.hasHadPort || !frame.workloads.length && !frame.visits.length));
     this.element.classList.toggle("no-operator", shy && !frame.workloads.length && !frame.command && frame.quorum?.writable !== false && !frame.quorum?.blocked);
     return [arrangement, size];
   }

@@ -63,7 +63,7 @@ export class MachineCard {
       manager && availability !== "active" && availability, !manager && machine.slow.length > 0 && "slow",
     ].filter(Boolean);
     this.#processes.draw(machine, orchestrator);
-    this.#units.draw(machine.units, size, layers.has("versions"));
+    this.#units.draw([...machine.units, ...machine.containers], size, layers.has("versions"));
     this.#raft.hidden = !manager || !layers.has("raft");
     this.#need = member?.need ?? 0;
     setText(this.#term, member ? `term ${member.term}` : "");

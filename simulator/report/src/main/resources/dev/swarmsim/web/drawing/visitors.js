@@ -69,16 +69,17 @@ export class Visitors {
    * @param {Map<string, [Machine, Box]>} cards
    * @param {{y: number, start: Box | null, em: number}} layout start is the icon, if it is shown
    */
-  connect({visits, workloads, routes}, cards, {y, start, em}) {
+  connect({visits, routes}, cards, {y, start, em}) {
     const ports = start ? visits : [], failing = new Set(ports.flatMap(({failed}) => failed.map(([machine]) => machine)));
     const serving = ports.filter(({percent}) => percent > 0).flatMap(({workload}) => routes.find(({name}) => name === workload)?.workloads ?? [workload]);
-    const visited = new Set(workloads.map(({name}) => name).filter(name => serving.includes(name)));
+    const visited = new Set(serving);
     const wayTo = ways([...cards.values()].map(([, box]) => box), y, em);
     // Managers alone are joined by their arcs, and of many workers only the first row gets a branch.
     const joined = start || [...cards.values()].some(([{manager}]) => !manager) ? [...cards.values()] : [];
-    const beside = joined.filter(([{status, manager}, box]) => (status || manager) && (cards.size <= MAX_BRANCHES || wayTo(box).length === 2));
+    const beside = joined.filter(([{status, manager, units, containers}, box]) => (status || manager || units.length + containers.length > 0)
+      && (cards.size <= MAX_BRANCHES || wayTo(box).length === 2));
     const branches = beside.map(([machine, box]) => {
-      const serves = machine.units.some(unit => unit.state === "running" && visited.has(unit.workload));
+      const serves = [...machine.units, ...machine.containers].some(unit => unit.state === "running" && visited.has(unit.workload));
       const look = failing.has(machine.name) ? "failing" : serves ? "serving" : machine.state === "off" ? "unused" : machine.cutOff && !machine.manager ? "cut" : "";
       return {x: wayTo(box)[0].x, look, d: linePath(wayTo(box))};
     }).sort((a, b) => Number(a.look === "serving") - Number(b.look === "serving"));

@@ -29,7 +29,7 @@ export class Actions {
    * @param {(facts: string[], items: Item[]) => void} reopen shows another menu in the same place
    */
   itemsFor(picked, reopen = () => {}) {
-    const items = picked.kind === "task" ? this.#frame.orchestrator.unitItems(picked, this.#menu)
+    const items = picked.kind === "task" ? picked.standalone ? [] : this.#frame.orchestrator.unitItems(picked, this.#menu)
       : picked.kind === "link" ? this.#linkItems(this.#machine(picked.from), picked.to)
         : picked.kind === "process" ? this.#processItems(picked.machine, picked.name)
           : picked.kind === "zone" ? this.#zoneItems(picked.name)

@@ -44,14 +44,28 @@ export function servedPercent({visits}) {
  * @returns {Summary}
  */
 export function sentenceOf(state) {
-  const {quorum, orchestrator} = state;
-  if (!quorum) return {tone: "none", headline: orchestrator.unformed[0], detail: orchestrator.unformed[1]};
+  const {quorum} = state;
+  if (!quorum) return noStore(state);
   /** @type {Sentence} */
   const [tone, headline, detail] = quorum.rival ? twoLeaders(state, quorum) : !quorum.writable ? noQuorum(state, quorum)
     : quorum.blocked ? ["bad", `Nothing can be changed: ${quorum.blocked}.`, hasWorkloads(state) ? "Running containers keep running." : ""]
     : quorum.leader ? withLeader(state, quorum) : noLeader(state, quorum);
   const stale = quorum.stale.map(name => ` ${name} does not know yet that it has lost its quorum.`).join("");
   return {tone, headline, detail: detail + stale};
+}
+
+/**
+ * Units run only in a cluster that has existed, so they tell a lost store from one that is yet to come.
+ *
+ * @param {State} state
+ * @returns {Summary}
+ */
+function noStore(state) {
+  const {machines, orchestrator, words} = state, lost = unitsOf(state).length > 0;
+  const hosts = machines.filter(({units, containers}) => units.length + containers.length > 0);
+  const count = hosts.reduce((sum, {units, containers}) => sum + units.length + containers.length, 0);
+  const detail = count ? `${plural(count, "container")} ${isAre(count)} running on ${nodeList(hosts)}.` : "";
+  return lost ? {tone: "bad", headline: `No ${words.voter} has the ${words.cluster}'s data.`, detail} : {tone: "none", headline: orchestrator.unformed, detail};
 }
 
 /**

@@ -6,6 +6,10 @@ import {byName} from "../ui/format.js";
 import {ensure} from "./recording.js";
 
 const COLOURS = 8;
+const NEUTRAL_COLOUR = 4;
+
+/** The states of a unit whose container runs. */
+const RUNNING = ["running", "obsolete", "unready"];
 
 /**
  * @param {Recording} recording
@@ -16,21 +20,50 @@ export function stateAt(recording, t) {
   /** @type {Quorum | null} */
   const quorum = recording.value("quorum", "", t);
   const machines = machinesAt(recording, quorum, t);
-  const workloads = quorum ? workloadsAt(recording, t) : [];
+  const workloads = workloadsAt(recording, t);
   const orchestrator = orchestratorOf(recording);
   markSides(machines);
-  return {
-    quorum, machines, workloads,
+  const unplaced = placeUnits(recording, machines, workloads, t);
+  /** @type {State} */
+  const state = {
+    quorum, machines, workloads, unplaced,
     orchestrator, words: orchestrator.words,
     routes: recording.entries("route", t).map(([, route]) => route),
     revisions: recording.value("revisions", "", t) ?? null,
-    unplaced: quorum ? placeUnits(recording, machines, workloads, t) : [],
-    visits: quorum ? recording.entries("visits", t).map(([, visits]) => visits) : [],
+    visits: recording.entries("visits", t).map(([, visits]) => visits),
+    hasHadPort: recording.peak("visits") > 0,
     namedIndexes: recording.namedIndexes,
     entryName: (member, index) => recording.entryName(member.group, termAt(member, index), index),
     historyOf: subject => recording.value("history", subject, Infinity) ?? [],
   };
+  return quorum ? state : withoutStore(state);
 }
+
+/**
+ * Keeps only what runs. No member has a log, so the rows of stored objects are those of a store that is gone.
+ *
+ * @param {State} state
+ * @returns {State}
+ */
+function withoutStore(state) {
+  for (const machine of state.machines) {
+    machine.units = machine.units.filter(unit => RUNNING.includes(unit.state)).map(unit => ({...unit, state: "running"}));
+  }
+  const workloads = state.workloads.filter(({running}) => running > 0).map(workload => ({...workload, reported: workload.running}));
+  return {...state, workloads, unplaced: []};
+}
+
+/**
+ * Returns a container that belongs to no workload, in the form of a unit.
+ *
+ * @param {string} machine
+ * @param {string} name
+ * @returns {Unit}
+ */
+const standalone = (machine, name) => ({
+  id: `${machine} ${name}`, name, machine, standalone: true, state: "running", workload: name, slot: "", status: "", namespace: "", image: "", error: "",
+  colour: NEUTRAL_COLOUR, versionColour: NEUTRAL_COLOUR, evicted: Infinity, patience: Infinity, hasDisk: false, requests: [0, 0], obstacle: null, reported: false,
+});
 
 /**
  * Returns the term of a member's entry; 0 if it has none there, or the entry is too old to be known.
@@ -75,6 +108,7 @@ function machinesAt(recording, quorum, t) {
       side: null,
       cutOff: false,
       units: [],
+      containers: (recording.value("standalone", name, t) ?? []).map((/** @type {string} */ container) => standalone(name, container)),
     };
   });
 }
@@ -160,7 +194,7 @@ function placeUnits(recording, machines, workloads, t) {
     const colour = recording.firstVersion(service) % COLOURS, versions = versionsOf.get(service);
     const versionColour = image ? recording.version(service, image) % COLOURS : colour;
     const name = pod ?? `${service}.${/^\d+$/.test(slot) ? slot : node}`;
-    if (versions && image && ["running", "obsolete", "unready"].includes(state)) {
+    if (versions && image && RUNNING.includes(state)) {
       ensure(versions, image, () => ({colour: versionColour, running: 0})).running++;
     }
     (unitsOf.get(node) ?? unplaced).push({id, name, workload: service, slot, machine: node, state, status, evicted, namespace, image, error, colour, versionColour,

@@ -87,7 +87,7 @@ function outlook({state, evicted, patience, hasDisk}, {status, spared}, {mode, i
   if (mode === "pod") return {brief: "not replaced", text: "The pod has no controller, so nothing replaces it."};
   if (mode === "daemonset") return waits("The pod of a daemon set returns only with its node.");
   if (mode === "static pod") return waits("A static pod returns only with its node.");
-  if (mode === "statefulset") return waits("A stateful set replaces no pod of a lost node, until the node returns or you delete the pod with --force.");
+  if (mode === "statefulset") return waits("A stateful set replaces no pod of a lost node, until the node returns or the pod is deleted by force.");
   if (inferred) return {brief: "unknown", text: "Whether the pod is replaced depends on a controller that does not run here."};
   if (state === "terminating" || state === "obsolete") return waits("The pod stays Terminating until its node returns, and has no replacement so far.");
   if (spared) return waits("So many nodes are lost that Kubernetes evicts no pod from them.");
@@ -146,7 +146,7 @@ export const KUBERNETES = {
   },
   programs: PROGRAMS,
   clients: [KUBECTL, DOCKER, ...ETCD_TOOLS],
-  examples: {command: "get pods", machine: "cp2", site: [CREATE, expose("site")], entry: "scale web"},
+  examples: {command: "get pods", site: [CREATE, expose("site")], entry: "scale web"},
   suggestions,
   machineItems(machine, {step, explain, word}) {
     const {name, state, manager} = machine;
@@ -184,7 +184,7 @@ export const KUBERNETES = {
     : status === "down" ? "NotReady" : availability !== "active" ? availability : "worker",
   strayName: (workload, slot) => [workload, slot].filter(Boolean).join("-"),
   markedDown: machine => `${machine} is marked NotReady`,
-  unformed: ["Kubernetes is starting.", ""],
+  unformed: "Kubernetes is starting.",
   layout: {"static-pods": "true"},
   lossSymptom,
   controlTrouble,

@@ -9,7 +9,7 @@ const CREATE = "service create --name site --replicas 5 -p 80:80 nginx";
 
 /** @param {State} state */
 function suggestions({quorum, workloads}) {
-  if (!quorum) return ["swarm init"];
+  if (!quorum) return workloads.length ? ["info", "ps"] : ["swarm init"];
   const service = workloads.find(({mode}) => mode === "replicated");
   return service ? ["node ls", "service ls", `service ps ${service.name}`, `service scale ${service.name}=${service.desired + 2}`]
     : [CREATE, "node ls"];
@@ -61,7 +61,7 @@ export const SWARM = {
     "drain": "Moves all tasks off a node, and keeps new ones away.",
   },
   clients: [DOCKER],
-  examples: {command: "node ls", machine: "m2", site: [CREATE], entry: "scale web"},
+  examples: {command: "node ls", site: [CREATE], entry: "scale web"},
   suggestions,
   machineItems: ({name, manager, status}, {command}) => ({
     commands: [
@@ -89,8 +89,8 @@ export const SWARM = {
   runsWorkloads: true,
   logsFailures: true,
   addManager,
-  workerState: ({status, cutOff, availability}) => !status ? "no swarm" : cutOff ? "cut off"
+  workerState: ({status, cutOff, availability, units}) => !status ? units.length ? "not listed" : "no swarm" : cutOff ? "cut off"
     : availability !== "active" ? availability : status === "down" ? "marked down" : "worker",
   markedDown: machine => `The managers mark ${machine} as down`,
-  unformed: ["No swarm yet.", "Run docker swarm init on one node."],
+  unformed: "No swarm yet.",
 };

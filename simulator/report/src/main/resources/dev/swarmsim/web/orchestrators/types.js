@@ -86,7 +86,7 @@
  * @property {Record<string, LegendRow[]>} legend further sections, by title
  * @property {Record<string, Program>} programs by the names of their processes
  * @property {Client[]} clients the usual one first
- * @property {{command: string, machine: string, site: string[], entry: string}} examples for hints and the legend; empty for none. `site` starts a website
+ * @property {{command: string, site: string[], entry: string}} examples for hints and the legend; empty for none. `site` starts a website
  * @property {(state: State) => string[]} suggestions whole commands that are worth a try
  * @property {(machine: Machine, menu: Menu) => {faults?: Items, commands?: Items, explanations?: Items}} machineItems
  * @property {(machines: Machine[], menu: Menu) => Items} drainItems drain some machines, or end that
@@ -103,7 +103,7 @@
  * @property {(machine: Machine) => string} workerState of a worker that is up
  * @property {(workload: string, slot: string) => string | undefined} strayName of a container without a unit; undefined for the usual one
  * @property {(machine: string) => string} markedDown the event of a machine's new status
- * @property {[headline: string, detail: string]} unformed
+ * @property {string} unformed the headline before there is a Raft group
  * @property {Record<string, string>} layout the further parameters with which the page starts a new cluster
  * @property {(state: State) => string} lossSymptom a sentence on the errors that a lost quorum causes, if they do not name it
  * @property {(state: State) => Sentence | null} controlTrouble what is missing, although Raft has a leader
