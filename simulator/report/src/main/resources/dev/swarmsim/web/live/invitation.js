@@ -135,7 +135,7 @@ function stepsOf(page) {
   };
   return [running, tolerate, {
     isDone: () => false,
-    offer: frame => !frame.workloads.length && canChange(frame) && frame.orchestrator.examples.site.length > 0 && [
+    offer: frame => !frame.workloads.length && frame.machines.every(({containers}) => !containers.length) && canChange(frame) && frame.orchestrator.examples.site.length > 0 && [
       `Nothing runs on this ${frame.words.cluster} yet. Give it some work, and then try to break it.`,
       "Start a website", () => run(frame, frame.orchestrator.examples.site)],
   }, {
