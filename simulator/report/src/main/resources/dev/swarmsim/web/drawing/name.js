@@ -9,6 +9,7 @@ import {html} from "../ui/dom.js";
  * @returns {string | HTMLElement}
  */
 export function clipped(name, kept) {
-  if (name.length <= kept + 2) return name;
+  // A shorter one would gain next to nothing from an ellipsis, and stays one word for a search.
+  if (name.length <= kept + 3) return name;
   return html("span", {class: "clipped"}, html("span", {}, name.slice(0, -kept)), html("span", {}, name.slice(-kept)));
 }
