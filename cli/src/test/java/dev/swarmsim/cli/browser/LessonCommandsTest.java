@@ -40,8 +40,8 @@ class LessonCommandsTest {
   private static final long SEED = 42;
 
   /**
-   * Clicks through a lesson with the given choices. Returns what selecting a command gives: first
-   * for the results, then for the tasks.
+   * A function that clicks through a lesson with given choices. It returns what selecting a command
+   * gives: first for the results, then for the tasks.
    */
   private static final String COPY =
       """
@@ -59,7 +59,7 @@ class LessonCommandsTest {
             ?? one('.lesson-guess button, .lesson-buttons button')).click();
         }
         return [results, tasks];
-      })(%s)\
+      })\
       """;
 
   static Stream<String> lessons() {
@@ -106,7 +106,7 @@ class LessonCommandsTest {
       var _ = new Learner(browser); // With reduced motion, each click has its effect immediately.
       browser.await(
           "document.querySelector('.lesson') && matchMedia('(prefers-reduced-motion)').matches");
-      var copied = (List<?>) browser.eval(COPY.formatted(path));
+      var copied = (List<?>) browser.eval(COPY + "(" + path + ")");
       assertEquals("end", browser.eval("document.querySelector('.lesson').dataset.scene"));
       browser.eval("localStorage.clear()");
       return copied;
