@@ -27,3 +27,6 @@ setup:
   - file: a.txt
   - election-timeouts: 150ms
   - commit-times: 3
+  - {on: m1, edit: a.txt, below: a, add: b}
+  - {on: m1, edit: a.txt, remove: a}
+  - retry: {on: m1, docker: node ls}

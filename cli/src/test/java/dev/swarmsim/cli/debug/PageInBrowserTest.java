@@ -30,7 +30,7 @@ class PageInBrowserTest {
       browser.click("[data-pick^='task:'].lane-running");
       browser.awaitText(".lane-details", "assigned to w");
       browser.click("rect[data-pick='command:1']");
-      browser.awaitText(".lane-details th", "DESIRED STATE");
+      browser.awaitText(".lane-details .headings", "DESIRED STATE");
       browser.press("m");
       // Without messages the lanes are closer together, from the next frame on.
       browser.eval("new Promise(drawn => requestAnimationFrame(() => drawn(true)))");
