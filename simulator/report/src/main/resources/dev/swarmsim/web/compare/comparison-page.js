@@ -2,9 +2,10 @@
 /** @import {Figures} from "../model/comparison.js" */
 /** @import {Part} from "../model/recording.js" */
 import {Player} from "../player/player.js";
-import {setChildren, toggleTheme} from "../ui/dom.js";
+import {setChildren} from "../ui/dom.js";
 import {readData} from "../ui/embedded.js";
 import {SECOND} from "../ui/format.js";
+import {toggleTheme} from "../ui/theme.js";
 import {FigureTable} from "./figures.js";
 
 /** @param {string} id */

@@ -3,9 +3,10 @@
 /** @import {Runs} from "../lesson/recorded-lesson.js" */
 import {Player} from "../player/player.js";
 import {keepOffline} from "../site/offline.js";
-import {html, setChildren, toggleTheme} from "../ui/dom.js";
+import {html, setChildren} from "../ui/dom.js";
 import {SECOND, plural} from "../ui/format.js";
 import {store} from "../ui/stored.js";
+import {toggleTheme} from "../ui/theme.js";
 import {addressOf, courseMap, lessonsOf, suggestedLesson} from "./map.js";
 import {forgetProgress} from "./progress.js";
 import {courseReview} from "./review.js";

@@ -2,9 +2,10 @@
 /** @import {Frame} from "../model/types.js" */
 /** @import {LivePage} from "./live-page.js" */
 import {ORCHESTRATORS} from "../orchestrators/table.js";
-import {setText, toggleTheme} from "../ui/dom.js";
+import {setText} from "../ui/dom.js";
 import {capital} from "../ui/format.js";
 import {openMenu} from "../ui/menu.js";
+import {toggleTheme} from "../ui/theme.js";
 import {host} from "./host.js";
 import {openScenario, saveScenario} from "./scenario-files.js";
 

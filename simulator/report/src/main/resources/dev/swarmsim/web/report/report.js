@@ -5,8 +5,9 @@
 import {readData} from "../ui/embedded.js";
 import {Lanes} from "../lanes/lanes.js";
 import {Player} from "../player/player.js";
-import {html, toggleTheme} from "../ui/dom.js";
+import {html} from "../ui/dom.js";
 import {SECOND} from "../ui/format.js";
+import {toggleTheme} from "../ui/theme.js";
 
 /** @typedef {Verdict & {recording: Part, end: number}} Data */
 

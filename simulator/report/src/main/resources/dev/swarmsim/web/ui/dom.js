@@ -50,9 +50,3 @@ export function styled(element, style) {
 export const spoken = text => html("span", {class: "spoken"}, text);
 
 export const icon = path => svg("svg", {class: "icon", viewBox: "0 0 16 16", "aria-hidden": "true"}, svg("path", {d: path}));
-
-export function toggleTheme() {
-  const root = document.documentElement.dataset;
-  const dark = root.theme ? root.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
-  root.theme = dark ? "light" : "dark";
-}
