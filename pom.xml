@@ -43,6 +43,7 @@
     <micrometer.version>1.18.1</micrometer.version>
     <docker-java.version>3.7.1</docker-java.version>
     <kubernetes-proto.version>27.0.1</kubernetes-proto.version>
+    <lunr.version>2.3.9</lunr.version>
     <prism.version>1.30.0</prism.version>
     <!-- Pinned: the licence terms change from 1.10 on. -->
     <jqwik.version>1.9.3</jqwik.version>

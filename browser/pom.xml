@@ -96,6 +96,45 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>scripts</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem>
+                  <!-- The search of the manual. -->
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>lunr</artifactId>
+                  <version>${lunr.version}</version>
+                  <includes>**/lunr.min.js</includes>
+                  <outputDirectory>${project.build.directory}/js/manual</outputDirectory>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.MergeFileMapper>
+                      <targetName>lunr.js</targetName>
+                    </org.codehaus.plexus.components.io.filemappers.MergeFileMapper>
+                  </fileMappers>
+                </artifactItem>
+                <artifactItem>
+                  <!-- The checks of accessibility in site.test.mjs. -->
+                  <groupId>com.deque.html.axe-core</groupId>
+                  <artifactId>selenium</artifactId>
+                  <version>${axe-core.version}</version>
+                  <includes>axe.min.js</includes>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>${exec-maven-plugin.version}</version>

@@ -1,25 +1,23 @@
 package dev.swarmsim.browser.compile;
 
+import dev.swarmsim.simulator.report.Html;
+import dev.swarmsim.simulator.report.WebFiles;
+import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.commonmark.Extension;
-import org.commonmark.ext.gfm.tables.TablesExtension;
-import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
-import org.commonmark.node.Link;
-import org.commonmark.node.Node;
-import org.commonmark.parser.Parser;
-import org.commonmark.renderer.html.HtmlRenderer;
 
-/** Turns the directory {@code docs} into the pages of the site's manual. */
+/**
+ * Turns the directory {@code docs} into the site's manual: its pages, their script and style sheet,
+ * and the texts for the search. The pages get their header when a site is written.
+ */
 public final class ManualPages {
-  private static final List<Extension> EXTENSIONS =
-      List.of(TablesExtension.create(), HeadingAnchorExtension.create());
-
   private ManualPages() {}
 
   /** Takes the directory {@code docs}, and the one to write. */
@@ -28,72 +26,65 @@ public final class ManualPages {
   }
 
   static void write(Path docs, Path output) throws IOException {
+    var pages = new TreeMap<String, ManualPage>();
     try (Stream<Path> files = Files.walk(docs)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path copy = output.resolve(pageOf(docs.relativize(file).toString()));
-        Files.createDirectories(copy.getParent());
+        String path = ManualPage.pathOf(docs, file);
+        Files.createDirectories(output.resolve(path).getParent());
         if (file.toString().endsWith(".md")) {
-          Files.writeString(copy, html(docs, file));
+          pages.put(path, new ManualPage(docs, file));
         } else {
-          Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+          Files.copy(file, output.resolve(path), StandardCopyOption.REPLACE_EXISTING);
         }
       }
     }
-  }
-
-  private static String pageOf(String path) {
-    return path.replaceFirst("README(?=\\.md)", "index").replaceFirst("\\.md(?=#|$)", ".html");
-  }
-
-  private static String html(Path docs, Path file) throws IOException {
-    String text = Files.readString(file);
-    Node document = Parser.builder().extensions(EXTENSIONS).build().parse(text);
-    String body =
-        HtmlRenderer.builder()
-            .extensions(EXTENSIONS)
-            .attributeProviderFactory(
-                context -> (node, tag, attributes) -> relink(node, attributes, docs, file))
-            .build()
-            .render(document);
-    String title = text.lines().findFirst().orElse("").replaceAll("^#+ *|[`<&]", "");
-    return """
-    <!doctype html>
-    <html lang="en">
-    <meta charset="utf-8">
-    <meta name="viewport" content="width=device-width, initial-scale=1">
-    <meta name="color-scheme" content="light dark">
-    <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:">
-    <link rel="icon" href="data:,">
-    <title>%1$s</title>
-    <style>
-    body { max-width: 54em; margin: auto; padding: 14px clamp(14px, 3vw, 32px) 48px; font: 16px/1.55 system-ui, sans-serif; overflow-wrap: break-word; }
-    a[href] { color: light-dark(#2456d6, #7da6ff); }
-    h1, h2, h3 { line-height: 1.2; }
-    img { max-width: 100%%; }
-    code { font: .9em ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace; }
-    pre { padding: 10px 14px; overflow-x: auto; border-radius: 10px; background: #8882; }
-    table { display: block; overflow-x: auto; border-collapse: collapse; }
-    th, td { padding: 5px 14px 5px 0; border-bottom: 1px solid #8884; text-align: left; vertical-align: top; }
-    </style>
-    <nav><a href="%2$s../index.html"><b>swarmsim</b></a> · <a href="%2$sindex.html">Manual</a></nav>
-    <main>
-    %3$s</main>
-    </html>
-    """
-        .formatted(title, "../".repeat(docs.relativize(file).getNameCount() - 1), body);
-  }
-
-  /** A link to the source code becomes text that names its file, which the site does not have. */
-  private static void relink(Node node, Map<String, String> attributes, Path docs, Path file) {
-    if (!(node instanceof Link link) || link.getDestination().matches("(#|\\w+:).*")) {
-      return;
+    var navigation = new ManualNavigation(pages);
+    for (ManualPage page : pages.values()) {
+      Files.writeString(output.resolve(page.path()), html(page, navigation));
     }
-    Path target = file.resolveSibling(link.getDestination().replaceFirst("#.*", "")).normalize();
-    if (target.startsWith(docs) && Files.isRegularFile(target)) {
-      attributes.put("href", pageOf(link.getDestination()));
-    } else {
-      attributes.remove("href");
-      attributes.put("title", "In the source code: " + docs.getParent().relativize(target));
+    Files.writeString(output.resolve("manual.css"), WebFiles.style("manual/manual.css"));
+    Files.writeString(
+        output.resolve("manual.js"),
+        "\"use strict\";\n{\n" + WebFiles.script("manual/manual.js") + "}\n");
+    Files.writeString(
+        output.resolve("sections.js"),
+        "window.manualSections = " + Json.escaped(sections(navigation.pages())) + ";\n");
+  }
+
+  private static String html(ManualPage page, ManualNavigation navigation) {
+    return WebFiles.text("manual/manual.html")
+        .formatted(
+            Html.text(page.title()),
+            page.root(),
+            navigation.sideList(page),
+            ManualNavigation.contents(page),
+            page.body(),
+            navigation.neighbours(page));
+  }
+
+  /** Returns what {@code manual/search-index.js} reads. */
+  private static List<Object> sections(List<ManualPage> pages) {
+    var sections = new ArrayList<Object>();
+    for (ManualPage page : pages) {
+      for (ManualPage.Section section : page.sections()) {
+        sections.add(
+            new JsonObject()
+                .put("address", page.path() + (section.level() == 1 ? "" : "#" + section.id()))
+                .put("page", page.title())
+                .put("heading", section.heading())
+                .put("text", section.text())
+                .put("weight", weight(page.path()))
+                .build());
+      }
     }
+    return sections;
+  }
+
+  /** A newcomer's question is rather answered by a guide than by a list of pages or changes. */
+  private static int weight(String path) {
+    if (path.matches("internals/.*|index\\.html|reference/upgrading\\.html")) {
+      return 1;
+    }
+    return path.matches("(start|guides|concepts)/.*") ? 4 : 3;
   }
 }

@@ -5,6 +5,8 @@
  * classes, and then runs the {@link TeaVmCompiler}. A class anywhere in this module declares a
  * change with {@link Patch}, {@link Addition}, {@link Cut} or {@link ClassRewrite}.
  *
+ * <p>{@link ManualPages} writes the manual of the site.
+ *
  * <p>Internal: not a supported API.
  */
 package dev.swarmsim.browser.compile;

@@ -8,6 +8,7 @@ import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.lesson.page.LiveSite;
 import dev.swarmsim.simulator.lesson.page.SiteContents;
+import dev.swarmsim.simulator.lesson.page.SiteHeader;
 import dev.swarmsim.simulator.lesson.page.SiteVersion;
 import dev.swarmsim.simulator.report.WebFiles;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -60,22 +61,30 @@ final class SiteWriter {
       }
       files.putAll(LiveSite.files(contents, scenarios, Version.build()));
     }
+    if (contents.manual()) {
+      addManual(directory, contents);
+    }
     (contents.live() ? SiteVersion.stamped(files) : files)
         .forEach((path, text) -> ReportSink.write(directory.resolve(path), out -> out.print(text)));
-    if (contents.manual()) {
-      copy(compiled.orElseThrow().resolve(MANUAL), directory.resolve(MANUAL));
-    }
   }
 
-  private static void copy(Path from, Path to) {
-    try (Stream<Path> found = Files.walk(from)) {
+  /** Adds the manual's pages and scripts to the files that work offline, and copies the others. */
+  private void addManual(Path directory, SiteContents contents) {
+    Path from = compiled.orElseThrow();
+    try (Stream<Path> found = Files.walk(from.resolve(MANUAL))) {
       for (Path file : found.filter(Files::isRegularFile).toList()) {
-        Path copy = to.resolve(from.relativize(file));
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+        String path = from.relativize(file).toString().replace('\\', '/');
+        if (path.endsWith(".html")) {
+          files.put(path, SiteHeader.insert(read(file), path, contents));
+        } else if (path.endsWith(".js") || path.endsWith(".css")) {
+          files.put(path, read(file));
+        } else {
+          Files.createDirectories(directory.resolve(path).getParent());
+          Files.copy(file, directory.resolve(path), StandardCopyOption.REPLACE_EXISTING);
+        }
       }
     } catch (IOException failed) {
-      throw ReportSink.error(to, IoErrorText.of(failed));
+      throw ReportSink.error(directory.resolve(MANUAL), IoErrorText.of(failed));
     }
   }
 

@@ -17,8 +17,8 @@ const SHOWCASE = 5 * SECOND;
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** @type {Runs & {course: Chapter[], live: boolean, links: [label: string, href: string][]}} */
-const {course, steps, live, links} = JSON.parse(element("data").textContent ?? "");
+/** @type {Runs & {course: Chapter[], live: boolean}} */
+const {course, steps, live} = JSON.parse(element("data").textContent ?? "");
 
 function draw() {
   const lessons = lessonsOf(course), next = suggestedLesson(course);
@@ -44,7 +44,6 @@ function showcase() {
   player.playing = !still;
 }
 
-element("theme").before(html("nav", {}, links.map(([label, href]) => html("a", {href}, label))));
 element("theme").onclick = toggleTheme;
 element("forget").onclick = () => {
   for (const {name} of lessonsOf(course)) forgetProgress(name);

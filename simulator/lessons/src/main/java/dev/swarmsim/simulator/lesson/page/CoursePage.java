@@ -29,22 +29,12 @@ public final class CoursePage {
 
   /** Returns the front page of a site that may have the files of {@link LiveSite}. */
   public static String html(SiteContents site, LessonRehearsal showcase) {
-    var links = new ArrayList<List<String>>();
-    if (!site.exercises().isEmpty() && !site.lessons().isEmpty()) {
-      links.add(List.of("Exercises", "#exercises"));
-    }
-    if (site.live()) {
-      links.add(List.of("Kubernetes", "live.html#v=2&name=" + LiveSite.EMPTY_KUBERNETES));
-    }
-    if (site.manual()) {
-      links.add(List.of("Manual", "manual/index.html"));
-    }
     return page(
         "Docker Swarm and Raft: a course in which you break things",
         "Guess what a cluster will do, break it, and watch. Every picture is a run of a simulator.",
         "course/course-page.css",
-        WebFiles.text("course/course-page.html"),
-        LessonPage.recorded(showcase, true).put("course", chapters(site)).put("links", links),
+        SiteHeader.insert(WebFiles.text("course/course-page.html"), "index.html", site),
+        LessonPage.recorded(showcase, true).put("course", chapters(site)),
         "course/course-page.js",
         site.live());
   }

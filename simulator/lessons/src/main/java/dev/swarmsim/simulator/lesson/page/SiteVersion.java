@@ -66,7 +66,7 @@ public final class SiteVersion {
     if (path.endsWith(".html")) {
       return linked + "<!-- " + stamp + " -->\n";
     }
-    boolean isModule = path.endsWith(".js") && !path.startsWith("web/prism/");
+    boolean isModule = path.endsWith(".js") && !path.matches("(web/prism|manual)/.*");
     return (isModule ? GUARD.replace("VERSION", version) : "") + linked + "\n/* " + stamp + " */\n";
   }
 }
