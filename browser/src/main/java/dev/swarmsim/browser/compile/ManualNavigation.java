@@ -23,7 +23,9 @@ final class ManualNavigation {
     unlisted = new LinkedHashMap<>(pages);
     add("Start", INDEX);
     for (ManualPage.Section section : pages.get(INDEX).sections()) {
-      section.links().forEach(link -> add(section.level() == 1 ? "Start" : section.heading(), link));
+      section
+          .links()
+          .forEach(link -> add(section.level() == 1 ? "Start" : section.heading(), link));
     }
   }
 

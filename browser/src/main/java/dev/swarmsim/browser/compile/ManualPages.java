@@ -84,6 +84,8 @@ public final class ManualPages {
   private static int weight(String path) {
     if (path.matches("internals/.*|index\\.html|reference/upgrading\\.html")) {
       return 1;
+    } else if (path.startsWith("generated/")) {
+      return 2;
     }
     return path.matches("(start|guides|concepts)/.*") ? 4 : 3;
   }

@@ -49,7 +49,7 @@ export class SearchBox {
     if (query !== this.#input.value) return;
     const results = index?.search(query) ?? [];
     setText(this.#status, !index ? "The search did not load. Check the connection, and type again."
-      : results.length ? `The best ${plural(results.length, "result")}` : `Nothing in the manual matches “${query.trim()}”.`);
+      : results.length ? plural(results.length, "result") : `Nothing in the manual matches “${query.trim()}”.`);
     setChildren(this.#list, results.map((result, place) => this.#option(result, place)));
     this.#list.hidden = !results.length;
     this.#select(0);

@@ -9,6 +9,7 @@ import {html} from "../ui/dom.js";
 /** @typedef {{section: Section, excerpt: {text: string, matches: boolean}[]}} Result */
 
 const MAX_RESULTS = 10;
+const MIN_TYPO_LENGTH = 5;
 const SEPARATOR = /[^\p{L}\p{N}]+/u;
 /** In characters: the excerpt, and its part before the match. */
 const EXCERPT = {length: 190, lead: 50};
@@ -59,7 +60,7 @@ export class SearchIndex {
   }
 
   /**
-   * Returns the best sections. No sign in a query has a meaning, and its last word may be unfinished.
+   * Returns the best sections. No sign in a query has a meaning, and a word may be unfinished or mistyped.
    *
    * @param {string} query
    * @returns {Result[]}
@@ -67,8 +68,7 @@ export class SearchIndex {
   search(query) {
     const words = wordsOf(query), phrase = words.map(word => this.#stem(word));
     const terms = new Set(words.filter(word => this.#lunr.stopWordFilter(word)).map(word => this.#stem(word)));
-    const last = words.at(-1) ?? "", prefix = terms.has(this.#stem(last)) && !this.#find([this.#stem(last)]).length ? last : "";
-    const found = this.#find([...terms, ...prefix && [`${prefix}*`]]);
+    const found = this.#find([...terms].map(term => ({term, isKnown: this.#find([{term, isKnown: true}]).length > 0})));
     const ranked = found.slice(0, 5 * MAX_RESULTS).map(({ref, score, matchData}) => {
       const section = this.#sections[ref], matched = new Set(Object.keys(matchData.metadata));
       const factor = phrase.length < 2 ? 1 : this.#hasPhrase(section.heading, phrase) ? PHRASE.heading : this.#hasPhrase(section.text, phrase) ? PHRASE.text : 1;
@@ -79,12 +79,17 @@ export class SearchIndex {
   }
 
   /**
-   * @param {string[]} terms
+   * @param {{term: string, isKnown: boolean}[]} terms an unknown one also matches its completions, and terms that differ by one letter
    * @returns {{ref: number, score: number, matchData: {metadata: object}}[]} the best first
    */
   #find(terms) {
     // Lunr answers a query without terms with everything.
-    return terms.length ? this.#index.query((/** @type {any} */ query) => query.term(terms)) : [];
+    return !terms.length ? [] : this.#index.query((/** @type {any} */ query) => {
+      for (const {term, isKnown} of terms) {
+        query.term(isKnown ? term : `${term}*`);
+        if (!isKnown && term.length >= MIN_TYPO_LENGTH) query.term(term, {editDistance: 1});
+      }
+    });
   }
 
   /** @param {string} word in lower case */
@@ -113,7 +118,7 @@ export class SearchIndex {
       if (score > best.score) best = {at, score};
     }
     const start = text.lastIndexOf(" ", best.at - EXCERPT.lead) + 1, end = text.indexOf(" ", start + EXCERPT.length);
-    const part = `${start ? "… " : ""}${end < 0 ? text.slice(start) : `${text.slice(start, end)} …`}`;
+    const part = `${start ? "… " : ""}${end < 0 ? text.slice(start) : `${text.slice(start, end)}\u00a0…`}`;
     return part.split(/([\p{L}\p{N}]+)/u).map(piece => ({text: piece, matches: terms.has(termOf(piece))}));
   }
 }
