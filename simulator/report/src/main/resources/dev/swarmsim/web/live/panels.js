@@ -19,6 +19,8 @@ const BUTTONS = [
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
 export class Panels {
+  /** Whether the logs wait for the first fault, because the first changes were not the user's. */
+  logsWait = false;
   #page;
   #logs = new LogGrid();
   /** @type {Partial<Record<Panel, boolean>>} */
@@ -88,7 +90,8 @@ export class Panels {
       invitation: !task.task && (!showsDashboard || !frame.workloads.length),
       terminal: terminal.hasOutput,
       // Once the user types, the terminal needs that room.
-      logs: !task.task && !terminal.hasTyped && !showsDashboard && !player.split && recording.namedIndexes.length > 0,
+      logs: !task.task && !terminal.hasTyped && !showsDashboard && !player.split && recording.namedIndexes.length > 0
+        && (!this.logsWait || recording.faults.length > 0),
       timeline: recording.faults.length > 0 || feed.speed === 0 || !following || !!other,
       ...task.isExercise ? {terminal: true, timeline: true, ...this.#chosenNow, invitation: false} : this.#chosen,
     };
