@@ -46,15 +46,18 @@ export class Playback {
    * Returns why the scenario cannot be opened; empty if it is in view.
    *
    * @param {Link} link
+   * @param {number} start for a link without a time: the steps before this one only set the cluster up, and are not shown
    */
-  async open(link) {
-    const page = this.#page, {run, refusal, notes, firstStep, exerciseAt} = await this.#begin(link.scenario);
+  async open(link, start = 0) {
+    const page = this.#page, {run, refusal, notes, firstStep, exerciseAt} = await this.#begin(link.scenario, link.at === undefined ? start : 0);
     if (!run) return refusal;
-    const isExercise = exerciseAt !== undefined, at = exerciseAt ?? link.at;
-    if (page.task.task?.answer || !isExercise && (firstStep || at)) page.panels.open("timeline");
-    if (!isExercise && (firstStep || at)) page.panels.open("events");
+    const isExercise = exerciseAt !== undefined, at = exerciseAt ?? link.at, began = run.time;
+    const isStory = !isExercise && (at || !start && firstStep);
+    if (page.task.task?.answer || isStory) page.panels.open("timeline");
+    if (isStory) page.panels.open("events");
     const advanced = await this.#advance(run, at ?? Math.max(0, firstStep - LEAD)), reached = await this.#end(run) && advanced;
     if (run !== this.#latest) return "";
+    if (reached && isExercise) page.task.receive(exerciseAt - began);
     if (!reached || at !== undefined) this.#paused = run.branch;
     if (!reached) {
       this.#banner.show(`Stopped before ${clockText(at ?? firstStep)}. Press Play to continue from here.`);
@@ -77,13 +80,14 @@ export class Playback {
    * @param {Work} work
    * @param {() => unknown} restart
    */
-  async resume({scenario, requests, at, hints, version}, restart) {
+  async resume({scenario, requests, at, hints, received = null, version}, restart) {
     const page = this.#page, {run, refusal} = await this.#begin(scenario), actions = {"Start again": restart, "OK": () => this.#banner.hide()};
     if (!run) {
       if (refusal) this.#banner.show(`Your earlier work cannot be continued: ${refusal}`, {"Start again": restart});
       return false;
     }
     page.task.hints = Math.max(page.task.hints, hints);
+    page.task.received = received;
     const handOvers = [];
     let reached = true;
     for (const input of requests) {
@@ -105,9 +109,10 @@ export class Playback {
    * Opens a scenario, and puts it in view. There is no run if that was refused, or if another has begun meanwhile.
    *
    * @param {string} scenario
+   * @param {number} start the time that it runs to before that
    * @returns {Promise<{run?: Run, refusal: string, notes: string[], firstStep: number, exerciseAt?: number}>}
    */
-  async #begin(scenario) {
+  async #begin(scenario, start = 0) {
     const page = this.#page, none = {notes: [], firstStep: 0};
     if (this.#latest) this.#latest.stopped = true;
     this.#paused = 0;
@@ -117,7 +122,10 @@ export class Playback {
     if (run !== this.#latest) return {...none, refusal: ""};
     if (ok) {
       run.branch = JSON.parse(text).id;
+      if (start) await request("POST", `skip?until=${start}us`, run.branch);
+      if (run !== this.#latest) return {...none, refusal: ""};
       page.task.hints = 0;
+      page.task.received = null;
       page.task.repeating = true;
       await page.showBranch(run.branch);
       await page.task.refresh();

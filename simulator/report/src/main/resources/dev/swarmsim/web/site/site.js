@@ -3,10 +3,10 @@
 /** @import {Handover} from "./handover.js" */
 /** @import {LivePage} from "../live/live-page.js" */
 /** @import {Link} from "./link.js" */
-import {addressOf, lessonsOf} from "../course/map.js";
+/** @import {Listed, Recorded} from "./preview.js" */
+import {addressOf, lessonAfter, lessonsOf} from "../course/map.js";
 import {request} from "../live/feed.js";
 import {host} from "../live/host.js";
-import {Player} from "../player/player.js";
 import {html, setChildren} from "../ui/dom.js";
 import {Banner, watchWorker} from "./banner.js";
 import {simulator} from "./connection.js";
@@ -14,6 +14,7 @@ import {ScenarioEditor} from "./editor.js";
 import {readLink} from "./link.js";
 import {keepOffline} from "./offline.js";
 import {Playback} from "./playback.js";
+import {Preview} from "./preview.js";
 import {ShareDialog} from "./share.js";
 import {WorkStore} from "./work.js";
 
@@ -23,10 +24,12 @@ import {WorkStore} from "./work.js";
  * @typedef {object} SiteData
  * @property {string} main the scenario of the main cluster
  * @property {string} version that of swarmsim
- * @property {any} preview a recording of its first frame
+ * @property {[url: string, body: string][]} mainStart the requests that start its website
+ * @property {Recorded} preview its picture after them
  * @property {Chapter[]} course
+ * @property {boolean} manual whether the site has one
  * @property {string[]} lateModules those that the page needs only once the simulator has loaded
- * @property {{name: string, text: string, group: string}[]} scenarios
+ * @property {Listed[]} scenarios
  */
 
 /** @param {string} id */
@@ -37,6 +40,7 @@ const site = JSON.parse(element("data").textContent ?? "");
 const inLesson = frameElement?.id === "live-lesson";
 /** Another fragment names nodes, as in #m2,m3. */
 const hasLink = () => /=|%(25)?3D/i.test(location.hash);
+const startsMain = !inLesson && !hasLink();
 /** A lesson asks for the live page of its own version. */
 const loaded = inLesson && location.search !== new URL(import.meta.url).search
   ? Promise.reject(new Error("This site has just been updated. Reload the page.")) : simulator.start(site.main);
@@ -44,7 +48,7 @@ const loaded = inLesson && location.search !== new URL(import.meta.url).search
 host.isServer = false;
 host.startsClusters = true;
 host.firstBranch = 1;
-host.hidesMain = inLesson || hasLink();
+host.hidesMain = !startsMain;
 host.openLesson = (name, fragment = "") => {
   const {location: address} = inLesson ? parent : window, entry = lessonsOf(site.course).find(lesson => lesson.name === name);
   const url = new URL((entry ? addressOf(entry) : "index.html") + fragment, address.href), stays = url.pathname === address.pathname;
@@ -66,6 +70,13 @@ function addHelp() {
   keepOffline().then(state => { offline.textContent = state; });
 }
 
+/** It opens in a tab of its own, so that the cluster keeps running. A narrow header has no room for the link. */
+function addManual() {
+  const link = html("a", {id: "manual-link", href: "manual/index.html", target: "_blank"}, "Manual");
+  element("help-button").before(link);
+  host.menuItems.push({label: "Manual", hint: "in a new tab", run: () => link.click()});
+}
+
 /**
  * In a frame of another page, a run is its drawing, its sentence and Play. An exercise needs the whole page.
  *
@@ -79,14 +90,14 @@ function embed(page) {
 /** Shows the page, and returns the function that opens the link in its address, or else the work that was stored. */
 async function showPage() {
   const {page} = await import("../live/live.js");
-  const banner = new Banner("link-banner"), playback = new Playback(page, banner, site.version), work = new WorkStore(page, site.version);
+  const banner = new Banner("link-banner"), playback = new Playback(page, banner, site.version), work = new WorkStore(page, site.version, startsMain ? 1 : 0);
   const fragment = () => hasLink() ? location.hash.slice(1) : "";
   /** @param {Link} link */
   const play = async link => {
     const from = fragment();
     work.take(from);
     editor.text = link.scenario;
-    const refusal = await playback.open(link);
+    const refusal = await playback.open(link, site.scenarios.find(({text}) => text === link.scenario)?.start);
     if (refusal) editor.open(refusal); else if (from === fragment()) await work.follow(from);
     const own = site.scenarios.find(({name}) => name === page.task.task?.name && page.task.task.answer);
     const {ok, text} = own && !refusal ? await page.get("link?unsolved=true") : {ok: false, text: ""};
@@ -110,8 +121,13 @@ async function showPage() {
     editor.text = scenario;
     editor.open();
   });
-  page.task.actions = {share: () => share.open(), restart};
+  page.task.actions = {share: () => share.open(), restart, next(name) {
+    const next = lessonAfter(site.course, name);
+    return next ? {label: `Next: ${next.title}`, href: addressOf(next)} : {label: "All lessons and exercises", href: "index.html"};
+  }};
   host.menuItems.push({label: "Scenarios…", hint: "the shipped ones, and an editor", run: () => editor.open()});
+  page.panels.logsWait = true;
+  if (site.manual) addManual();
   page.header?.append(html("button", {type: "button", id: "share", onclick: () => share.open()}, "Share"));
   const title = /** @type {HTMLElement} */ (document.querySelector("h1"));
   setChildren(title, html("a", {href: "index.html", title: "The course", target: inLesson ? "_parent" : self !== top && "_blank"}, ...title.childNodes));
@@ -134,27 +150,20 @@ async function showPage() {
   };
 }
 
-/** Draws the main cluster from its recording, while the simulator loads. */
-function showPreview() {
-  const preview = html("div", {id: "preview", class: "card", inert: true});
-  element("connecting").before(preview);
-  const player = new Player(preview);
-  player.stage.omitted = ["log"];
-  player.load(site.preview, {at: site.preview.end});
-  return preview;
-}
-
 async function openAlone() {
   // That hint is for a page whose scripts do not start.
   element("connecting").querySelector("small")?.remove();
   document.body.classList.toggle("opening-link", hasLink());
-  const preview = hasLink() ? null : showPreview();
+  const preview = new Preview();
+  // A link that cannot be read is reported when it is opened.
+  if (hasLink()) readLink(location.hash.slice(1), site.scenarios).then(link => preview.showScenario(link.scenario, site.scenarios), () => {});
+  else preview.show(site.preview);
   try {
     await loaded;
+    for (const [url, body] of startsMain ? site.mainStart : []) await simulator.send("POST", url, body);
     const openLink = await showPage();
-    preview?.remove();
     addEventListener("hashchange", openLink);
-    openLink();
+    openLink().finally(() => preview.remove());
   } catch (error) {
     setChildren(element("connecting"), `${/** @type {Error} */ (error).message} `, html("a", {href: "index.html"}, "The recorded lessons"), " work without it.");
   }

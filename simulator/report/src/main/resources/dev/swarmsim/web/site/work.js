@@ -1,5 +1,6 @@
 // Keeps the branch in view in the browser's storage, as its scenario and its input, so that a reload can repeat it.
 /** @import {LivePage} from "../live/live-page.js" */
+/** @import {Received} from "../live/task-panel.js" */
 import {isEditing} from "../live/file-editor.js";
 import {store, stored} from "../ui/stored.js";
 
@@ -11,6 +12,7 @@ import {store, stored} from "../ui/stored.js";
  * @property {number} at virtual microseconds
  * @property {{at: number, nanos: string, path: string, on: string, body: string}[]} requests
  * @property {number} hints
+ * @property {Received | null} [received] the summary of the answer that the work continues
  * @property {string} version that of swarmsim
  */
 
@@ -28,6 +30,7 @@ function all() {
 export class WorkStore {
   #page;
   #version;
+  #mainInput;
   /**
    * The link that the work began with; empty for none, and null while nothing may be saved.
    *
@@ -40,8 +43,10 @@ export class WorkStore {
   /**
    * @param {LivePage} page
    * @param {string} version that of swarmsim
+   * @param {number} mainInput how many requests to the main cluster were the page's own
    */
-  constructor(page, version) {
+  constructor(page, version, mainInput) {
+    this.#mainInput = mainInput;
     this.#page = page;
     this.#version = version;
     page.onInput = page.task.onHint = () => setTimeout(() => this.#save());
@@ -80,9 +85,11 @@ export class WorkStore {
     const {ok, status, text} = await page.get("input");
     if (link !== this.#link || !ok && status !== 400) return;
     /** @type {Work} */
-    const work = ok && {...JSON.parse(text), hints: page.task.hints, version: this.#version};
+    const work = ok && {...JSON.parse(text), hints: page.task.hints, received: page.task.received, version: this.#version};
     // Without input, the link itself gives the same page. An earlier branch with input is worth more than that.
-    if (ok && !work.requests.length && !work.hints && (link || page.branch === 1)) return;
+    const isMain = page.branch === 1;
+    const hasInput = ok && (work.requests.length > (isMain ? this.#mainInput : 0) || work.hints > (page.task.task?.answer?.hints ?? 0));
+    if (ok && !hasInput && (link || isMain)) return;
     const kept = [[link, work], ...all().filter(([own]) => own !== link)];
     while (JSON.stringify(kept).length > MAX_CHARACTERS) kept.pop();
     this.#unsaved = !ok || !kept.length || !store(KEY, kept);

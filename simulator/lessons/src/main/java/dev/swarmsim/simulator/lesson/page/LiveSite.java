@@ -1,9 +1,6 @@
 package dev.swarmsim.simulator.lesson.page;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.report.WebFiles;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Builds what the course's site needs around the compiled simulator: the live page with its
@@ -25,15 +23,32 @@ public final class LiveSite {
   /** The cluster that the live page starts with. */
   public static final String MAIN = "{scenario: 1, name: main, cluster: {managers: 3, workers: 2}}";
 
-  /** The name of the cluster behind the front page's link to Kubernetes. */
-  static final String EMPTY_KUBERNETES = "k8s-empty";
+  /**
+   * The command with which the page starts a website on {@link #MAIN}. It is input and no step,
+   * because a link or a lesson hides that cluster, and should not wait for it.
+   */
+  private static final String MAIN_WEBSITE =
+      "service create -d --name site --replicas 5 -p 80:80 nginx";
+
+  /** The name of the cluster behind the site's link to Kubernetes. */
+  static final String FREE_KUBERNETES = "k8s-website";
 
   private static final String KUBERNETES =
       """
       scenario: 1
-      name: k8s-empty
+      name: %s
       cluster: {orchestrator: kubernetes, static-pods: true, control-planes: 3, workers: 2, spare: 2}
       """;
+
+  private static final String KUBERNETES_WEBSITE =
+      """
+      steps:
+        - {at: 10s, on: cp1, kubectl: create deployment site --image nginx --replicas 5}
+        - {at: 12s, on: cp1, kubectl: expose deployment site --port 80 --type NodePort}
+      """;
+
+  /** The time at which the page first shows a free cluster, whose website then runs. */
+  private static final long FREE_START_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; base-uri 'none';"
@@ -63,6 +78,8 @@ public final class LiveSite {
             .filter(path -> path.matches("web/(live|lesson|course|class)/.*\\.js"))
             .toList();
 
+    JsonObject data = data(site, late, build).put("scenarios", scenarios(site, scenarios, files));
+
     String page = WebFiles.text("live/live.html");
     page =
         replace(
@@ -81,54 +98,76 @@ public final class LiveSite {
             page,
             "</body>",
             "<script id=\"data\" type=\"application/json\">"
-                + data(site, scenarios, late, build)
+                + Json.escaped(data.build())
                 + "</script>\n</body>");
     files.put("live.html", page);
     return files;
   }
 
-  private static String data(
-      SiteContents site, Map<String, String> scenarios, List<String> lateModules, Build build)
+  private static JsonObject data(SiteContents site, List<String> lateModules, Build build)
       throws ScenarioException {
-    SimStage stage =
-        Orchestrators.open(Orchestrators.parser().read("main", MAIN), RunSettings.DEFAULT, 0);
-    var preview = new DiagramRecorder(0);
-    stage.watchedBy(preview);
-    return Json.escaped(
-        new JsonObject()
-            .put("main", MAIN)
-            .put(
-                "version",
-                build.commit().isEmpty() ? build.version() : build.version() + "-" + build.commit())
-            .put("lateModules", lateModules)
-            .put("preview", preview.after(0).build())
-            .put("course", CoursePage.chapters(site))
-            .put("scenarios", scenarios(site, scenarios))
-            .build());
+    String withWebsite =
+        MAIN.replaceFirst("}$", ", steps: [{at: 5s, on: m1, docker: \"" + MAIN_WEBSITE + "\"}]}");
+    return new JsonObject()
+        .put("main", MAIN)
+        .put(
+            "mainStart",
+            List.of(
+                List.of("docker?on=m1", MAIN_WEBSITE),
+                List.of("skip?until=" + FREE_START_NANOS + "ns", "")))
+        .put(
+            "version",
+            build.commit().isEmpty() ? build.version() : build.version() + "-" + build.commit())
+        .put("lateModules", lateModules)
+        .put("manual", site.manual())
+        .put("preview", freePreview(withWebsite))
+        .put("course", CoursePage.chapters(site));
   }
 
-  /** Returns what the editor offers and a link can name. No exercise has its solution there. */
-  private static List<Object> scenarios(SiteContents site, Map<String, String> shipped)
+  private static Map<String, Object> freePreview(String text) throws ScenarioException {
+    return Previews.picture(Orchestrators.parser().read("main", text), FREE_START_NANOS).build();
+  }
+
+  /**
+   * Returns what the editor offers and a link can name. No exercise has its solution there.
+   *
+   * @param files receives the previews, which are files so that a page loads only its own
+   */
+  private static List<Object> scenarios(
+      SiteContents site, Map<String, String> shipped, Map<String, String> files)
       throws ScenarioException {
     var listed = new ArrayList<Object>();
     for (ScenarioSpec own : site.exercises()) {
       ScenarioSpec unsolved = own.with(own.exercise().orElseThrow().unsolved());
-      listed.add(scenario(own.name(), ScenarioWriter.write(unsolved), "Exercises"));
+      JsonObject entry = scenario(own.name(), ScenarioWriter.write(unsolved), "Exercises");
+      listed.add(entry.put("hasPreview", true).build());
+      addPreview(own.name(), Previews.exercise(unsolved), files);
     }
     var texts = new TreeMap<>(shipped);
-    texts.put(EMPTY_KUBERNETES, KUBERNETES);
+    // The front page of 0.5.0 links to it.
+    texts.put("k8s-empty", KUBERNETES.formatted("k8s-empty"));
+    texts.put(FREE_KUBERNETES, KUBERNETES.formatted(FREE_KUBERNETES) + KUBERNETES_WEBSITE);
     site.exercises().forEach(own -> texts.remove(own.name()));
     for (Map.Entry<String, String> text : texts.entrySet()) {
       ScenarioSpec read = Orchestrators.parser().read(text.getKey(), text.getValue());
+      JsonObject entry = scenario(text.getKey(), text.getValue(), read.orchestrator().title());
+      if (text.getKey().equals(FREE_KUBERNETES)) {
+        entry.put("hasPreview", true).put("start", FREE_START_NANOS / 1_000);
+        addPreview(FREE_KUBERNETES, freePreview(text.getValue()), files);
+      }
       if (read.exercise().isEmpty()) {
-        listed.add(scenario(text.getKey(), text.getValue(), read.orchestrator().title()));
+        listed.add(entry.build());
       }
     }
     return listed;
   }
 
-  private static Object scenario(String name, String text, String group) {
-    return new JsonObject().put("name", name).put("text", text).put("group", group).build();
+  private static void addPreview(String name, Object preview, Map<String, String> files) {
+    files.put("previews/" + name + ".js", "export const preview = " + Json.escaped(preview) + ";");
+  }
+
+  private static JsonObject scenario(String name, String text, String group) {
+    return new JsonObject().put("name", name).put("text", text).put("group", group);
   }
 
   private static String script(String path) {

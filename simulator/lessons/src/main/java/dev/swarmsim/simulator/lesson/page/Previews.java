@@ -1,0 +1,75 @@
+package dev.swarmsim.simulator.lesson.page;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
+import dev.swarmsim.simulator.generate.ScenarioGenerator;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.text.json.JsonObject;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Records what the site shows of a cluster without the simulator. */
+final class Previews {
+  private static final long COMMAND_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+  private Previews() {}
+
+  /** Returns a cluster's picture at a time, as {@code site/preview.js} reads it. */
+  static JsonObject picture(ScenarioSpec scenario, long atNanos) {
+    SimStage stage = open(scenario);
+    var recorder = new DiagramRecorder(0);
+    stage.watchedBy(recorder);
+    runTo(stage, atNanos);
+    recorder.forgetPast();
+    return new JsonObject().put("recording", recorder.after(0).build());
+  }
+
+  /** Returns the picture at an exercise's start, with its task. */
+  static Map<String, Object> exercise(ScenarioSpec scenario) {
+    Exercise exercise = scenario.exercise().orElseThrow();
+    JsonObject task =
+        new JsonObject()
+            .put("name", scenario.name())
+            .put("title", exercise.title())
+            .put("about", scenario.about())
+            .put("goals", exercise.goals().stream().map(goal -> goal.text()).toList())
+            .put("faults", exercise.faults())
+            .put("gone", exercise.gone());
+    return picture(scenario, exercise.startNanos()).put("task", task.build()).build();
+  }
+
+  /** Returns the terminal after a first look at an exercise's nodes, for the front page. */
+  static Map<String, Object> terminal(ScenarioSpec scenario) {
+    SimStage stage = open(scenario);
+    runTo(stage, scenario.exercise().orElseThrow().startNanos());
+    String machine =
+        stage.names().stream().filter(stage::runs).findFirst().orElse(stage.names().getFirst());
+    String command =
+        scenario.orchestrator().has(Capability.KUBERNETES_API)
+            ? "kubectl get nodes"
+            : "docker node ls";
+    var result = stage.commands().type(machine, command, TerminalLine.Listener.NONE).result();
+    return new JsonObject()
+        .put("name", scenario.name())
+        .put("about", scenario.about())
+        .put("machine", machine)
+        .put("command", command)
+        .put("output", stage.await(result, COMMAND_NANOS) ? result.join().output() : "")
+        .build();
+  }
+
+  private static SimStage open(ScenarioSpec file) {
+    return Orchestrators.open(
+        ScenarioGenerator.concrete(file, file.seed()), RunSettings.DEFAULT, 0);
+  }
+
+  private static void runTo(SimStage stage, long nanos) {
+    stage.scheduleScenario();
+    stage.runTo(Math.max(stage.nowNanos(), nanos));
+  }
+}
