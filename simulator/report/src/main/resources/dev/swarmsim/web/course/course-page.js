@@ -1,5 +1,6 @@
 // Entry point of the course's front page.
 /** @import {Chapter} from "./map.js" */
+/** @import {Featured} from "./featured.js" */
 /** @import {Runs} from "../lesson/recorded-lesson.js" */
 import {Player} from "../player/player.js";
 import {keepOffline} from "../site/offline.js";
@@ -7,6 +8,7 @@ import {html, setChildren} from "../ui/dom.js";
 import {SECOND, plural} from "../ui/format.js";
 import {store} from "../ui/stored.js";
 import {toggleTheme} from "../ui/theme.js";
+import {featuredExercise} from "./featured.js";
 import {addressOf, courseMap, lessonsOf, suggestedLesson} from "./map.js";
 import {forgetProgress} from "./progress.js";
 import {courseReview} from "./review.js";
@@ -17,8 +19,8 @@ const SHOWCASE = 5 * SECOND;
 /** @param {string} id */
 const element = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
-/** @type {Runs & {course: Chapter[], live: boolean}} */
-const {course, steps, live} = JSON.parse(element("data").textContent ?? "");
+/** @type {Runs & {course: Chapter[], live: boolean, featured?: Featured}} */
+const {course, steps, live, featured} = JSON.parse(element("data").textContent ?? "");
 
 function draw() {
   const lessons = lessonsOf(course), next = suggestedLesson(course);
@@ -44,6 +46,7 @@ function showcase() {
   player.playing = !still;
 }
 
+if (featured) element("course").before(featuredExercise(featured, lessonsOf(course).filter(entry => !entry.steps)));
 element("theme").onclick = toggleTheme;
 element("forget").onclick = () => {
   for (const {name} of lessonsOf(course)) forgetProgress(name);

@@ -29,12 +29,17 @@ public final class CoursePage {
 
   /** Returns the front page of a site that may have the files of {@link LiveSite}. */
   public static String html(SiteContents site, LessonRehearsal showcase) {
+    JsonObject data = LessonPage.recorded(showcase, true).put("course", chapters(site));
+    // Without lessons, the exercises are at the top anyway.
+    if (!site.exercises().isEmpty() && !site.lessons().isEmpty()) {
+      data.put("featured", Previews.terminal(site.exercises().getFirst()));
+    }
     return page(
         "Docker Swarm and Raft: a course in which you break things",
         "Guess what a cluster will do, break it, and watch. Every picture is a run of a simulator.",
         "course/course-page.css",
         SiteHeader.insert(WebFiles.text("course/course-page.html"), "index.html", site),
-        LessonPage.recorded(showcase, true).put("course", chapters(site)),
+        data,
         "course/course-page.js",
         site.live());
   }
