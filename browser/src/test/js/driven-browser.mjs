@@ -8,6 +8,7 @@ import {setTimeout as delay} from "node:timers/promises";
 const TIMEOUT_MILLIS = 180_000;
 const POLL_MILLIS = 50;
 export const ENTER = "\uE007";
+export const ARROW_DOWN = "\uE015";
 
 /** With reduced motion, a lesson jumps from stop to stop. */
 const DRIVERS = {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
 import {after, test} from "node:test";
 import {deflateSync, gunzipSync, gzipSync, inflateSync} from "node:zlib";
-import {DrivenBrowser, ENTER} from "./driven-browser.mjs";
+import {ARROW_DOWN, DrivenBrowser, ENTER} from "./driven-browser.mjs";
 import {readSite, serve} from "./static-server.mjs";
 
 const {SWARMSIM_SITE, SWARMSIM_BROWSER, SWARMSIM_SCREENSHOTS} = process.env;
@@ -30,6 +30,31 @@ async function command(line, output = line) {
 
 /** Returns the text of a file that an earlier release wrote. @param {string} name */
 const released = name => readFileSync(new URL(`../../../../cli/src/test/resources/stored/${name}`, import.meta.url), "utf8").trim();
+
+/** Fails on the serious and critical findings of axe-core, in the light and in the dark theme. */
+async function assertAccessible() {
+  await browser.call("POST", "/execute/sync", {script: readFileSync(new URL("../../../target/axe.min.js", import.meta.url), "utf8"), args: []});
+  for (const theme of ["dark", "light"]) {
+    assert.deepEqual(await run(async theme => {
+      document.documentElement.dataset.theme = theme;
+      // Colours change gradually.
+      await Promise.allSettled(document.getAnimations().filter(one => one instanceof globalThis.CSSTransition).map(one => one.finished));
+      const {violations} = await globalThis.axe.run({preload: false, resultTypes: ["violations"]});
+      return violations.filter(({impact}) => ["serious", "critical"].includes(impact)).map(({id, nodes: [node]}) => `${theme}, ${id}: ${node.html} ${node.failureSummary}`);
+    }, theme), []);
+  }
+}
+
+/** Replaces the query of the manual's search, and returns the addresses of its results. @param {string} query */
+async function search(query) {
+  await run(() => {
+    document.querySelector("#manual-search input").value = "";
+    document.getElementById("manual-results").replaceChildren();
+  });
+  await type("#manual-search input", query);
+  await find("#manual-results a");
+  return run(() => [...document.querySelectorAll("#manual-results a")].map(({href}) => href.replace(/.*\/manual\//, "")));
+}
 
 /** Waits until the browser has stored a text. @type {(key: string, text: string) => Promise<void>} */
 const stored = (key, text) => browser.until((key, text) => globalThis.localStorage.getItem(`swarmsim ${key}`)?.includes(text), key, text);
@@ -69,8 +94,8 @@ test("a lesson continues on a running cluster where its recording stands, and th
 test("an experiment becomes a link, whose receiver sees the same run in a frame of another site and goes on", async t => {
   await browser.go(`${site.url}live.html`);
   await find("#share");
-  await click("button", "Start a website");
-  await find("#output", "converged");
+  await find("#player", "5/5 running");
+  await click('[data-panel="terminal"][aria-pressed="false"]');
   await command("crash m2");
   await command("crash m3");
   await find(".stage-room", "candidate");
@@ -134,7 +159,9 @@ test("a reload continues an experiment, with the same run", async t => {
 
 test("an exercise is solved across a reload, and its link shows the teacher what was typed", async () => {
   await browser.go(site.url);
-  await click("a", "The managers that nobody misses");
+  await find("#featured pre", "Unreachable");
+  await assertAccessible();
+  await click("#featured a", "Try this exercise");
   await find("#task", "3 of 5 goals met");
   await command("restart m4", "m4 is gone for good");
   await click("#hint");
@@ -145,7 +172,9 @@ test("an exercise is solved across a reload, and its link shows the teacher what
   await find("#link-banner", "Your work continues");
   await find("#task", "Hint 1:");
   await command("docker node demote m4 m5", "m5 demoted");
-  await find("#task", "Solved");
+  await find(".task-status", "Solved with 2 lines and 1 hint.");
+  await find('#next-exercise[href$="name=repair-lost-managers"]', "Only one manager is left");
+  await assertAccessible();
   await click("#hand-in");
   await find("#share-dialog", "This answer solves the exercise");
   const link = await read("#answer-link input");
@@ -156,7 +185,17 @@ test("an exercise is solved across a reload, and its link shows the teacher what
   await find("#output", "m4 is gone for good");
   await find("#output", "m5 demoted");
   assert.equal(await run(() => document.querySelector("#link-banner.warning")), null);
+  await find(".task-summary", "Simulated time");
+  const summary = await read("#task > :first-child");
+  assert.match(summary, /^An answer without a nameSolvedLines2Hints1 of \dSimulated time\d:\d\d$/);
+  assert.equal(await run(() => document.querySelector("#hand-in, #next-exercise")), null);
+  await assertAccessible();
   await picture("answer");
+  await command("docker service ls", "replicated");
+  await stored("work", "docker service ls");
+  await browser.go(await run(() => document.location.href));
+  await find("#link-banner", "Your work continues");
+  assert.equal(await read(".task-summary"), summary, "what the teacher types is no part of the answer");
   const answer = inflateSync(Buffer.from(link.split("scenario=")[1], "base64url")).toString();
   await browser.go(linkTo(answer.replace("up(managers) == managers", "true")));
   await find("#link-banner", "is not this site's exercise");
@@ -186,12 +225,115 @@ test("a reload continues a lesson, and its end gives a link with the first guess
 test("the front page leads to Kubernetes and to the manual", async () => {
   await browser.go(site.url);
   await click("nav a", "Kubernetes");
-  await find(".stage-room", "cp3");
+  await find("#player", "5 pods");
+  await find("#invitation", "Who takes over?");
   await browser.go(site.url);
   await click("nav a", "Manual");
-  await click("a", "exercise");
+  await click("main a", "exercise");
   await find("h1", "exercise");
   assert.deepEqual(site.missing, []);
+});
+
+test("the free cluster stores no work before its first input, and the empty Kubernetes of 0.5.0 stays empty", async t => {
+  const own = await serve(files);
+  t.after(own.close);
+  await browser.go(`${own.url}live.html`);
+  await find("#invitation", "Who takes over?");
+  await find("html[data-offline]");
+  assert.equal(await run(() => globalThis.localStorage.getItem("swarmsim work")), null);
+
+  await browser.go(`${own.url}live.html#v=2&name=k8s-empty`);
+  await find("#invitation", "Nothing runs on this cluster yet");
+});
+
+test("a cluster's picture and an exercise's task need no simulator", async t => {
+  const broken = await serve(new Map([...files].filter(([path]) => path !== "simulator.js")));
+  t.after(broken.close);
+  for (const fragment of ["", "#v=2&name=k8s-website"]) {
+    await browser.go(`${broken.url}live.html${fragment}`);
+    await find("#preview", "5/5 running");
+    await find("#preview", "100 %");
+  }
+
+  await browser.go(`${broken.url}live.html#v=2&name=repair-lost-managers`);
+  await find("#preview .stage-sentence", "No quorum");
+  await find("#preview-task h2", "Only one manager is left");
+  await find("#preview-task li", "accepts changes");
+  await find("#connecting", "The simulator cannot run");
+  await assertAccessible();
+  await picture("preview");
+
+  await browser.go(`${broken.url}live.html${released("d5602ce/exercise.txt")}`);
+  await find("#preview-task h2", "Half a shop");
+  await find("#preview-task li", "Both workers serve it");
+
+  const scenario = 'about: >-\n  Two\n  lines.\nexercise:\n  title: "<img src=x>: A"\n  goals:\n    - {text: "One, \\"two\\"", if: x}\n    - text: Three\n      if: x\n  hints:\n    - text: hidden\n';
+  await browser.go(linkTo(scenario).replace(site.url, broken.url));
+  await find("#preview-task", "<img src=x>: ATwo lines.");
+  assert.equal(await read("#preview-task ul"), 'One, "two": not known yet.Three: not known yet.');
+});
+
+test("the manual has the site's theme, a list of pages, contents and neighbours", async t => {
+  const own = await serve(files), background = () => run(() => globalThis.getComputedStyle(document.body).backgroundColor);
+  t.after(own.close);
+  await browser.go(own.url);
+  await click("#theme");
+  const chosen = await background();
+  await click("nav a", "Manual");
+  await click("#manual-pages summary", "Teach quorum loss");
+  await click("#manual-pages a", "Bring back a lost quorum");
+  await find('#manual-pages [aria-current="page"]', "Bring back a lost quorum");
+  assert.equal(await background(), chosen);
+  assert.deepEqual(await run(() => [...document.scripts].map(({src}) => src.replace(/.*\//, ""))), ["manual.js"]);
+  await assertAccessible();
+  await picture("manual");
+
+  await click("#manual-contents a", "Repair etcd");
+  await find("h2:target", "Repair etcd");
+  await click('[rel="next"]');
+  await click('[rel="prev"]', "Bring back a lost quorum");
+  await click("nav a", "Exercises");
+  await find("#exercises");
+  assert.deepEqual(own.missing, []);
+});
+
+test("each page of the manual is in its side list, and each link to it arrives", () => {
+  const pages = new Map([...files].filter(([path]) => /^manual\/.*\.html$/.test(path)).map(([path, file]) => [path, gunzipSync(file).toString()]));
+  // That page only says where another has moved.
+  assert.deepEqual([...pages.keys()].filter(path => !pages.get(path).includes('aria-current="page"')), ["manual/your-swarm.html"]);
+  for (const [path, page] of pages) {
+    for (const [, href] of page.matchAll(/<a [^>]*href="([^":]+)"/g)) {
+      const {pathname, hash} = new URL(href, `file:///${path}`), target = pathname.slice(1);
+      assert.ok(files.has(target) && (!hash || (pages.get(target)?.includes(`id="${decodeURIComponent(hash.slice(1))}"`) ?? true)), `${path} links to ${href}`);
+    }
+  }
+});
+
+test("the manual's search answers a newcomer's questions, by keyboard, and a query stays text", async () => {
+  await browser.go(`${site.url}manual/guides/teaching.html`);
+  for (const [query, address] of Object.entries({
+    "lost quorum": "guides/recover.html",
+    "restore etcd": "reference/etcd.html#restore-a-snapshot",
+    "exit code": "reference/exit-codes.html",
+    "hand in": "guides/exercises.html",
+    "qourum": "concepts/swarm.html#the-quorum",
+    "--force-new-cluster": "guides/recover.html#repair-a-swarm",
+  })) {
+    const best = (await search(query)).slice(0, 3);
+    assert.ok(best.some(found => found.startsWith(address)), `${query}: ${best}`);
+  }
+  await find("#manual-results mark", "force");
+  await assertAccessible();
+  await picture("search");
+
+  await search("quorum:* +^~ <img src=x>");
+  await run(() => { document.querySelector("#manual-search input").value = ""; });
+  await type("#manual-search input", "<qqq>");
+  await find("#manual-search p", "Nothing in the manual matches “<qqq>”");
+
+  const [, second] = await search("restore etcd");
+  await type("#manual-search input", ARROW_DOWN + ENTER);
+  await browser.until(address => document.location.href.endsWith(address) && !!document.querySelector(":target"), second);
 });
 
 test("a page never runs the modules of another version, and the stored copy stands in for a broken server", async t => {
@@ -249,6 +391,7 @@ test("answers that were handed in with d5602ce show their lines and their result
   await browser.go(`${site.url}live.html${wrong}`);
   await find("#output", "docker service scale -d shop=0");
   await find('#task [data-state="lost"]', "The shop never closes");
+  await find(".task-summary", "Not solved");
 
   await browser.go(`${site.url}live.html${released("d5602ce/shipped/repair-lost-managers.txt")}`);
   await find("#task", "Solved");
@@ -330,4 +473,9 @@ test("after one visit to the front page, the site works without its server", asy
   await click("#go-live");
   await browser.enterFrame("#live-lesson");
   await find(".lesson");
+
+  await browser.go(`${once.url}manual/index.html`);
+  await search("exit code");
+  await type("#manual-search input", ENTER);
+  await find("h1", "Exit codes");
 });
