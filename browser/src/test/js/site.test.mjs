@@ -234,6 +234,31 @@ test("the front page leads to Kubernetes and to the manual", async () => {
   assert.deepEqual(site.missing, []);
 });
 
+test("the free Kubernetes keeps its website across a reload, in a branch, and in a link", async t => {
+  const own = await serve(files), url = `${own.url}live.html#v=2&name=k8s-website`;
+  t.after(own.close);
+  await browser.go(url);
+  await click("#invitation button", "Crash cp");
+  await stored("work", "crash");
+  await find("#player", "no power");
+  await click('[data-time="back"]');
+  await click("#branch-here");
+  await find("#branches [aria-pressed=true]", "Branch 2");
+  await click("#branches button", "Main");
+  await find("#branches [aria-pressed=true]", "Main");
+  await click("#share");
+  const link = await read(".copyable input");
+  assert.doesNotMatch(await read("#share-dialog"), /differs|left out/);
+
+  await browser.go(url);
+  await find("#link-banner", "Your work continues");
+  await find("#player", "5 pods");
+  await browser.go(link);
+  await find("#link-banner", "This is the shared run");
+  await find("#player", "no power");
+  await find("#player", "5 pods");
+});
+
 test("the free cluster stores no work before its first input, and the empty Kubernetes of 0.5.0 stays empty", async t => {
   const own = await serve(files);
   t.after(own.close);

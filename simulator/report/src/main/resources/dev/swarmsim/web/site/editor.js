@@ -121,7 +121,7 @@ export class ScenarioEditor {
     const checker = this.#checker = new Connection(), shown = this.#show("Running the scenario to its end…", "", []);
     setText(this.#checkButton, "Stop");
     // A worker that fails to start gives its reason as the response.
-    await checker.start(this.#site.main).catch(() => {});
+    await checker.start(this.#site.free[0].cluster).catch(() => {});
     const {status, text} = await checker.send("POST", "verdict", this.#text.value);
     if (checker === this.#checker) this.#stopCheck();
     if (shown !== this.#shown) return;

@@ -46,15 +46,13 @@ export class Playback {
    * Returns why the scenario cannot be opened; empty if it is in view.
    *
    * @param {Link} link
-   * @param {number} start for a link without a time: the steps before this one only set the cluster up, and are not shown
    */
-  async open(link, start = 0) {
-    const page = this.#page, {run, refusal, notes, firstStep, exerciseAt} = await this.#begin(link.scenario, link.at === undefined ? start : 0);
+  async open(link) {
+    const page = this.#page, {run, refusal, notes, firstStep, exerciseAt} = await this.#begin(link.scenario);
     if (!run) return refusal;
     const isExercise = exerciseAt !== undefined, at = exerciseAt ?? link.at, began = run.time;
-    const isStory = !isExercise && (at || !start && firstStep);
-    if (page.task.task?.answer || isStory) page.panels.open("timeline");
-    if (isStory) page.panels.open("events");
+    if (page.task.task?.answer || !isExercise && (firstStep || at)) page.panels.open("timeline");
+    if (!isExercise && (firstStep || at)) page.panels.open("events");
     const advanced = await this.#advance(run, at ?? Math.max(0, firstStep - LEAD)), reached = await this.#end(run) && advanced;
     if (run !== this.#latest) return "";
     if (reached && isExercise) page.task.receive(exerciseAt - began);
@@ -109,10 +107,9 @@ export class Playback {
    * Opens a scenario, and puts it in view. There is no run if that was refused, or if another has begun meanwhile.
    *
    * @param {string} scenario
-   * @param {number} start the time that it runs to before that
    * @returns {Promise<{run?: Run, refusal: string, notes: string[], firstStep: number, exerciseAt?: number}>}
    */
-  async #begin(scenario, start = 0) {
+  async #begin(scenario) {
     const page = this.#page, none = {notes: [], firstStep: 0};
     if (this.#latest) this.#latest.stopped = true;
     this.#paused = 0;
@@ -122,8 +119,6 @@ export class Playback {
     if (run !== this.#latest) return {...none, refusal: ""};
     if (ok) {
       run.branch = JSON.parse(text).id;
-      if (start) await request("POST", `skip?until=${start}us`, run.branch);
-      if (run !== this.#latest) return {...none, refusal: ""};
       page.task.hints = 0;
       page.task.received = null;
       page.task.repeating = true;

@@ -12,9 +12,9 @@ import {outlineOf} from "./outline.js";
  */
 
 /**
- * A scenario of the site. A free cluster is first shown at its `start`, in virtual microseconds.
+ * A scenario of the site.
  *
- * @typedef {{name: string, text: string, group: string, hasPreview?: boolean, start?: number}} Listed
+ * @typedef {{name: string, text: string, group: string, hasPreview?: boolean}} Listed
  */
 
 export class Preview {

@@ -19,13 +19,17 @@ import {ShareDialog} from "./share.js";
 import {WorkStore} from "./work.js";
 
 /**
+ * As FreeCluster.java writes it. Its website runs at `start`, in virtual microseconds.
+ *
+ * @typedef {{fragment: string, cluster: string, requests: [url: string, body: string][], start: number, preview: Recorded}} FreeCluster
+ */
+
+/**
  * As LiveSite.java writes it.
  *
  * @typedef {object} SiteData
- * @property {string} main the scenario of the main cluster
+ * @property {FreeCluster[]} free the first is the main cluster also behind a link or a lesson
  * @property {string} version that of swarmsim
- * @property {[url: string, body: string][]} mainStart the requests that start its website
- * @property {Recorded} preview its picture after them
  * @property {Chapter[]} course
  * @property {boolean} manual whether the site has one
  * @property {string[]} lateModules those that the page needs only once the simulator has loaded
@@ -40,15 +44,16 @@ const site = JSON.parse(element("data").textContent ?? "");
 const inLesson = frameElement?.id === "live-lesson";
 /** Another fragment names nodes, as in #m2,m3. */
 const hasLink = () => /=|%(25)?3D/i.test(location.hash);
-const startsMain = !inLesson && !hasLink();
+const fragment = () => hasLink() ? location.hash.slice(1) : "";
+const free = inLesson ? undefined : site.free.find(cluster => cluster.fragment === fragment());
 /** A lesson asks for the live page of its own version. */
 const loaded = inLesson && location.search !== new URL(import.meta.url).search
-  ? Promise.reject(new Error("This site has just been updated. Reload the page.")) : simulator.start(site.main);
+  ? Promise.reject(new Error("This site has just been updated. Reload the page.")) : simulator.start((free ?? site.free[0]).cluster);
 
 host.isServer = false;
 host.startsClusters = true;
 host.firstBranch = 1;
-host.hidesMain = !startsMain;
+host.hidesMain = !free;
 host.openLesson = (name, fragment = "") => {
   const {location: address} = inLesson ? parent : window, entry = lessonsOf(site.course).find(lesson => lesson.name === name);
   const url = new URL((entry ? addressOf(entry) : "index.html") + fragment, address.href), stays = url.pathname === address.pathname;
@@ -90,14 +95,13 @@ function embed(page) {
 /** Shows the page, and returns the function that opens the link in its address, or else the work that was stored. */
 async function showPage() {
   const {page} = await import("../live/live.js");
-  const banner = new Banner("link-banner"), playback = new Playback(page, banner, site.version), work = new WorkStore(page, site.version, startsMain ? 1 : 0);
-  const fragment = () => hasLink() ? location.hash.slice(1) : "";
+  const banner = new Banner("link-banner"), playback = new Playback(page, banner, site.version), work = new WorkStore(page, site.version, free?.requests.length ?? 0);
   /** @param {Link} link */
   const play = async link => {
     const from = fragment();
     work.take(from);
     editor.text = link.scenario;
-    const refusal = await playback.open(link, site.scenarios.find(({text}) => text === link.scenario)?.start);
+    const refusal = await playback.open(link);
     if (refusal) editor.open(refusal); else if (from === fragment()) await work.follow(from);
     const own = site.scenarios.find(({name}) => name === page.task.task?.name && page.task.task.answer);
     const {ok, text} = own && !refusal ? await page.get("link?unsolved=true") : {ok: false, text: ""};
@@ -138,11 +142,11 @@ async function showPage() {
   else if (self !== top && hasLink()) embed(page);
 
   return async () => {
-    const from = fragment(), earlier = work.take(from);
-    host.hidesMain ||= !!from || !!earlier;
+    const from = fragment(), earlier = work.take(from), isMain = !from || from === free?.fragment && page.branch === 1;
+    host.hidesMain ||= !isMain || !!earlier;
     try {
       if (earlier && await playback.resume(earlier, restart)) await work.follow(from);
-      else if (!earlier) await (from ? play(await readLink(from, site.scenarios)) : work.follow(from));
+      else if (!earlier) await (isMain ? work.follow(from) : play(await readLink(from, site.scenarios)));
     } catch (error) {
       document.body.classList.remove("opening-link");
       banner.warn(`This link cannot be opened. ${/** @type {Error} */ (error).message}`);
@@ -153,14 +157,14 @@ async function showPage() {
 async function openAlone() {
   // That hint is for a page whose scripts do not start.
   element("connecting").querySelector("small")?.remove();
-  document.body.classList.toggle("opening-link", hasLink());
+  document.body.classList.toggle("opening-link", !free);
   const preview = new Preview();
   // A link that cannot be read is reported when it is opened.
-  if (hasLink()) readLink(location.hash.slice(1), site.scenarios).then(link => preview.showScenario(link.scenario, site.scenarios), () => {});
-  else preview.show(site.preview);
+  if (!free) readLink(fragment(), site.scenarios).then(link => preview.showScenario(link.scenario, site.scenarios), () => {});
+  else preview.show(free.preview);
   try {
     await loaded;
-    for (const [url, body] of startsMain ? site.mainStart : []) await simulator.send("POST", url, body);
+    for (const [url, body] of free ? [...free.requests, [`skip?until=${free.start}us`]] : []) await simulator.send("POST", url, body);
     const openLink = await showPage();
     addEventListener("hashchange", openLink);
     openLink().finally(() => preview.remove());

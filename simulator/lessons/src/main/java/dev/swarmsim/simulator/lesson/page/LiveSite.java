@@ -13,42 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Builds what the course's site needs around the compiled simulator: the live page with its
  * modules. All addresses in them are relative.
  */
 public final class LiveSite {
-  /** The cluster that the live page starts with. */
-  public static final String MAIN = "{scenario: 1, name: main, cluster: {managers: 3, workers: 2}}";
-
-  /**
-   * The command with which the page starts a website on {@link #MAIN}. It is input and no step,
-   * because a link or a lesson hides that cluster, and should not wait for it.
-   */
-  private static final String MAIN_WEBSITE =
-      "service create -d --name site --replicas 5 -p 80:80 nginx";
-
-  /** The name of the cluster behind the site's link to Kubernetes. */
-  static final String FREE_KUBERNETES = "k8s-website";
-
-  private static final String KUBERNETES =
-      """
-      scenario: 1
-      name: %s
-      cluster: {orchestrator: kubernetes, static-pods: true, control-planes: 3, workers: 2, spare: 2}
-      """;
-
-  private static final String KUBERNETES_WEBSITE =
-      """
-      steps:
-        - {at: 10s, on: cp1, kubectl: create deployment site --image nginx --replicas 5}
-        - {at: 12s, on: cp1, kubectl: expose deployment site --port 80 --type NodePort}
-      """;
-
-  /** The time at which the page first shows a free cluster, whose website then runs. */
-  private static final long FREE_START_NANOS = TimeUnit.SECONDS.toNanos(20);
+  /** The main cluster of the live page, unless its address names the free Kubernetes. */
+  public static final String MAIN = FreeCluster.SWARM.cluster();
 
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; base-uri 'none';"
@@ -106,32 +78,21 @@ public final class LiveSite {
 
   private static JsonObject data(SiteContents site, List<String> lateModules, Build build)
       throws ScenarioException {
-    String withWebsite =
-        MAIN.replaceFirst("}$", ", steps: [{at: 5s, on: m1, docker: \"" + MAIN_WEBSITE + "\"}]}");
     return new JsonObject()
-        .put("main", MAIN)
-        .put(
-            "mainStart",
-            List.of(
-                List.of("docker?on=m1", MAIN_WEBSITE),
-                List.of("skip?until=" + FREE_START_NANOS + "ns", "")))
+        .put("free", List.of(FreeCluster.SWARM.json(), FreeCluster.KUBERNETES.json()))
         .put(
             "version",
             build.commit().isEmpty() ? build.version() : build.version() + "-" + build.commit())
         .put("lateModules", lateModules)
         .put("manual", site.manual())
-        .put("preview", freePreview(withWebsite))
         .put("course", CoursePage.chapters(site));
-  }
-
-  private static Map<String, Object> freePreview(String text) throws ScenarioException {
-    return Previews.picture(Orchestrators.parser().read("main", text), FREE_START_NANOS).build();
   }
 
   /**
    * Returns what the editor offers and a link can name. No exercise has its solution there.
    *
-   * @param files receives the previews, which are files so that a page loads only its own
+   * @param files receives the previews of the exercises, which are files so that a page loads only
+   *     its own
    */
   private static List<Object> scenarios(
       SiteContents site, Map<String, String> shipped, Map<String, String> files)
@@ -141,29 +102,22 @@ public final class LiveSite {
       ScenarioSpec unsolved = own.with(own.exercise().orElseThrow().unsolved());
       JsonObject entry = scenario(own.name(), ScenarioWriter.write(unsolved), "Exercises");
       listed.add(entry.put("hasPreview", true).build());
-      addPreview(own.name(), Previews.exercise(unsolved), files);
+      files.put(
+          "previews/" + own.name() + ".js",
+          "export const preview = " + Json.escaped(Previews.exercise(unsolved)) + ";");
     }
     var texts = new TreeMap<>(shipped);
     // The front page of 0.5.0 links to it.
-    texts.put("k8s-empty", KUBERNETES.formatted("k8s-empty"));
-    texts.put(FREE_KUBERNETES, KUBERNETES.formatted(FREE_KUBERNETES) + KUBERNETES_WEBSITE);
+    texts.put("k8s-empty", FreeCluster.KUBERNETES.cluster().replace("k8s-website", "k8s-empty"));
+    texts.put("k8s-website", FreeCluster.KUBERNETES.scenario());
     site.exercises().forEach(own -> texts.remove(own.name()));
     for (Map.Entry<String, String> text : texts.entrySet()) {
       ScenarioSpec read = Orchestrators.parser().read(text.getKey(), text.getValue());
-      JsonObject entry = scenario(text.getKey(), text.getValue(), read.orchestrator().title());
-      if (text.getKey().equals(FREE_KUBERNETES)) {
-        entry.put("hasPreview", true).put("start", FREE_START_NANOS / 1_000);
-        addPreview(FREE_KUBERNETES, freePreview(text.getValue()), files);
-      }
       if (read.exercise().isEmpty()) {
-        listed.add(entry.build());
+        listed.add(scenario(text.getKey(), text.getValue(), read.orchestrator().title()).build());
       }
     }
     return listed;
-  }
-
-  private static void addPreview(String name, Object preview, Map<String, String> files) {
-    files.put("previews/" + name + ".js", "export const preview = " + Json.escaped(preview) + ";");
   }
 
   private static JsonObject scenario(String name, String text, String group) {

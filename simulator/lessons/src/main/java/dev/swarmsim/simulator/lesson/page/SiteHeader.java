@@ -22,7 +22,7 @@ public final class SiteHeader {
       links.append(link("Exercises", (root.isEmpty() ? "" : root + "index.html") + "#exercises"));
     }
     if (site.live()) {
-      links.append(link("Kubernetes", root + "live.html#v=2&name=" + LiveSite.FREE_KUBERNETES));
+      links.append(link("Kubernetes", root + "live.html#" + FreeCluster.KUBERNETES.fragment()));
     }
     if (site.manual()) {
       links.append(link("Manual", root + "manual/index.html"));
