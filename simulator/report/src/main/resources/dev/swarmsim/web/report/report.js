@@ -104,6 +104,8 @@ function offerCopy() {
 /** @param {Data} data */
 function show(data) {
   byId("app").hidden = false;
+  // The head is as high as its texts need, and the player gets the rest of the window.
+  byId("app").style.setProperty("--head", `${byId("app").offsetTop}px`);
   const player = new Player(byId("player"));
   player.load({...data.recording, end: Math.max(data.end, data.recording.end)});
   const lanes = new Lanes(player, data), showFacts = player.stage.onPick;
