@@ -162,7 +162,8 @@ test("an exercise is solved across a reload, and its link shows the teacher what
   await find("#featured pre", "Unreachable");
   await assertAccessible();
   await click("#featured a", "Try this exercise");
-  await find("#task", "3 of 5 goals met");
+  await find("#task", "2 of 5 goals met");
+  await find("#task", "only 3 of 5 voting members");
   await command("restart m4", "m4 is gone for good");
   await click("#hint");
   await find("#task", "Hint 1:");
@@ -420,6 +421,7 @@ test("answers that were handed in with d5602ce show their lines and their result
 
   await browser.go(`${site.url}live.html${released("d5602ce/shipped/repair-lost-managers.txt")}`);
   await find("#task", "Solved");
+  await find("#link-banner:not(.warning)", "the goals of swarmsim 0.5.0");
   assert.doesNotMatch(await run(() => document.body.textContent), /is not this site's exercise/);
 });
 

@@ -4,7 +4,7 @@ import {html, spoken} from "../ui/dom.js";
 import {clockText, listText} from "../ui/format.js";
 import {glyph} from "../ui/icons.js";
 
-/** @typedef {{text: string, state: keyof typeof LOOKS, values: string, always?: boolean, at?: number}} Goal */
+/** @typedef {{text: string, state: keyof typeof LOOKS, values: string, why?: string, always?: boolean, at?: number}} Goal */
 
 const LOOKS = /** @type {const} */ ({
   met: ["good", "check", "met"], open: ["none", "wait", "not met yet"], lost: ["bad", "cross", "failed"],
@@ -26,10 +26,10 @@ export function taskHead({name, title, about, faults = [], gone = []}) {
  * @param {Goal} goal
  * @param {boolean} ofExercise
  */
-export function goalView({text, state, values, always, at}, ofExercise) {
+export function goalView({text, state, values, why, always, at}, ofExercise) {
   const [tone, icon, word] = LOOKS[state], facts = values.replace(/^.*?: /, "");
   // The author of an exercise has said it in words, so the facts would only repeat that as code.
-  const shown = ofExercise || state === "met" ? "" : state === "untested" ? `Not tested: ${values}` : facts;
+  const shown = ofExercise || state === "met" ? why ?? "" : state === "untested" ? `Not tested: ${values}` : facts;
   const note = state === "lost" ? `Failed at ${clockText(at ?? 0)}. ${shown}` : state === "met" && always ? "so far" : shown;
   return html("li", {class: `tone-${tone}`, "data-state": state, title: ofExercise && facts}, glyph(icon),
     html("span", {}, ofExercise ? rich(text) : text, spoken(`: ${word}.`), note && html("small", {}, note)));

@@ -104,8 +104,10 @@ async function showPage() {
     const refusal = await playback.open(link);
     if (refusal) editor.open(refusal); else if (from === fragment()) await work.follow(from);
     const own = site.scenarios.find(({name}) => name === page.task.task?.name && page.task.task.answer);
-    const {ok, text} = own && !refusal ? await page.get("link?unsolved=true") : {ok: false, text: ""};
-    if (ok && JSON.parse(text).scenario !== own?.text) banner.warn("The exercise in this link is not this site's exercise of that name. Its goals or its start may have been changed.");
+    const {ok, text} = own && !refusal ? await page.post("exercise", own.text) : {ok: false, text: ""};
+    const match = ok ? JSON.parse(text).match : "same";
+    if (match === "earlier-goals") banner.show("This answer has the goals of swarmsim 0.5.0, and is judged by them here. Today's exercise demands more, and swarmsim run --answers marks by that.");
+    else if (match !== "same") banner.warn("The exercise in this link is not this site's exercise of that name. Its goals or its start may have been changed.");
   };
   const restart = () => {
     if (!confirm("Start again? What you have done here is then lost.")) return;

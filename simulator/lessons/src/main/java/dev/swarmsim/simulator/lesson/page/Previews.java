@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class Previews {
             .put("name", scenario.name())
             .put("title", exercise.title())
             .put("about", scenario.about())
-            .put("goals", exercise.goals().stream().map(goal -> goal.text()).toList())
+            .put("goals", scenario.goals().stream().map(Goal::text).toList())
             .put("faults", exercise.faults())
             .put("gone", exercise.gone());
     return picture(scenario, exercise.startNanos()).put("task", task.build()).build();

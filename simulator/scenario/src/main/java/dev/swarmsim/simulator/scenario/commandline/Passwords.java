@@ -24,8 +24,12 @@ public final class Passwords {
   public static final Pattern WORD =
       Pattern.compile("(?s)(?:'[^']*+'|\"(?:[^\"\\\\]|\\\\.)*+\"|\\\\.|\\S)++");
 
+  /** The path of a key, as in {@code ETCDCTL_KEY}, is no secret. */
+  private static final String KEY_FILE = "(?:\\$\\w++)?/[\\w/-]++\\.key;?$";
+
   /** The rest of a word after the name of a variable, label or option that suggests a password. */
-  private static final Pattern NAMED = Pattern.compile("(?s)" + NAME_ENDING + "=(?!['\"]?$)(.+)");
+  private static final Pattern NAMED =
+      Pattern.compile("(?s)" + NAME_ENDING + "=(?!['\"]?$|" + KEY_FILE + ")(.+)");
 
   private static final Pattern IN_URL = Pattern.compile("(://[^\\s/:@]*+:)[^\\s/@'\"]++@");
 
