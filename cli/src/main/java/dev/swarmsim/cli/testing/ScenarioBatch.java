@@ -220,7 +220,7 @@ final class ScenarioBatch {
     if (context.interrupted().getAsBoolean()) {
       return result;
     }
-    attack.report(verbose).forEach(lines);
+    attack.report(scenario.goals(), verbose).forEach(lines);
     var findings = new ArrayList<>(result.findings());
     findings.addAll(attack.warnings());
     return new RunResult(

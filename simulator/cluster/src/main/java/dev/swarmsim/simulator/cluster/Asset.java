@@ -24,7 +24,9 @@ public record Asset(String kind, String name, Aspect aspect, List<?> values, int
     REPLICAS("%s is scaled down"),
     PORTS("%s has lost a port"),
     LABELS("%s has lost a label"),
+    TAINTS("%s has lost a taint"),
     AVAILABILITY("%s accepts no new containers"),
+    STATE("%s does not run"),
     NUMBER("fewer %s run than at the start");
 
     private final String loss;

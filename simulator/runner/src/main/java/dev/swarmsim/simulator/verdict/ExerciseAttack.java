@@ -4,6 +4,7 @@ import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.evaluator.Scorecard;
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.scenario.Exercise;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Tests the goals of an exercise: its solution, followed by one {@link RepairDamage}, must not
@@ -38,7 +40,12 @@ public record ExerciseAttack(List<Trial> trials) {
     IMPOSSIBLE
   }
 
-  public record Trial(RepairDamage damage, Result result) {}
+  /**
+   * One damage with its result.
+   *
+   * @param reason the goal that has noticed it, or the error of its line; else empty
+   */
+  public record Trial(RepairDamage damage, Result result, String reason) {}
 
   /**
    * Returns whether a scenario is an exercise as its author runs it: with a solution, and no
@@ -64,14 +71,14 @@ public record ExerciseAttack(List<Trial> trials) {
     SimCluster cluster = solving.stage().cluster();
     Exercise.Answer solution = solved.get().answer("", 0);
     String machine = cluster.facts().leader().orElse(cluster.view().names().getFirst());
-    if (attempt(scenario, settings, solution, machine, new RepairDamage("", "true"))
+    if (attempt(scenario, settings, solution, machine, new RepairDamage("", "true")).result()
         == Result.NOTICED) {
       // Every trial would fail, whatever the goals see of its damage.
       return List.of();
     }
-    return RepairDamage.allFor(cluster).stream()
-        .<Supplier<Trial>>map(damage ->
-            () -> new Trial(damage, attempt(scenario, settings, solution, machine, damage)))
+    return RepairDamage.allFor(cluster, solved.get().state().atStart()).stream()
+        .<Supplier<Trial>>map(
+            damage -> () -> attempt(scenario, settings, solution, machine, damage))
         .toList();
   }
 
@@ -89,7 +96,7 @@ public record ExerciseAttack(List<Trial> trials) {
     return run.exercise().flatMap(ExerciseVerdict::play).filter(ExercisePlay::isSolved);
   }
 
-  private static Result attempt(
+  private static Trial attempt(
       ScenarioSpec scenario,
       RunSettings settings,
       Exercise.Answer solution,
@@ -99,13 +106,13 @@ public record ExerciseAttack(List<Trial> trials) {
     var lines = new ArrayList<>(solution.lines());
     lines.add(new Exercise.Line(atNanos, machine, damage.line()));
     var answer = new Exercise.Answer("", 0, atNanos + EFFECT_NANOS, lines);
-    var exitCodes = new ArrayList<Integer>();
+    var ends = new ArrayList<CommandEnd>();
     var observer =
         new ClusterObserver() {
           @Override
           public void commandEnded(CommandEnd end) {
             if (end.startNanos() == atNanos) {
-              exitCodes.add(end.exitCode());
+              ends.add(end);
             }
           }
         };
@@ -115,16 +122,32 @@ public record ExerciseAttack(List<Trial> trials) {
       // The damage takes effect.
     }
     if (hasLoss(run) || solve(run).isEmpty()) {
-      return Result.NOTICED;
+      String reason =
+          unmet(run)
+              .map(one -> (one.goal().text() + ": " + one.values()).strip())
+              .findFirst()
+              .orElse("");
+      return new Trial(damage, Result.NOTICED, reason);
     }
-    return exitCodes.contains(0) ? Result.MISSED : Result.IMPOSSIBLE;
+    if (ends.stream().anyMatch(end -> end.exitCode() == 0)) {
+      return new Trial(damage, Result.MISSED, "");
+    }
+    String error =
+        ends.isEmpty()
+            ? "it does not end"
+            : ends.getLast().output().strip().replaceFirst("(?s).*\n", "");
+    return new Trial(damage, Result.IMPOSSIBLE, error);
+  }
+
+  private static Stream<Scorecard.Standing> unmet(ScenarioRun run) {
+    return run.exercise().flatMap(ExerciseVerdict::play).stream()
+        .flatMap(play -> play.goals().standings().stream())
+        .filter(standing -> !standing.met());
   }
 
   /** Waiting can meet {@code keeps} again only by undoing the damage, so it would prove nothing. */
   private static boolean hasLoss(ScenarioRun run) {
-    return run.exercise().flatMap(ExerciseVerdict::play).stream()
-        .flatMap(play -> play.goals().standings().stream())
-        .anyMatch(standing -> standing.goal() instanceof Goal.Keeps && !standing.met());
+    return unmet(run).anyMatch(standing -> standing.goal() instanceof Goal.Keeps);
   }
 
   /** Returns the descriptions of the damages with a result. */
@@ -153,26 +176,33 @@ public record ExerciseAttack(List<Trial> trials) {
    *
    * @param verbose whether to list each trial with its line
    */
-  public List<String> report(boolean verbose) {
+  public List<String> report(List<Goal> goals, boolean verbose) {
     if (trials.isEmpty()) {
       return List.of();
     }
     var lines = new ArrayList<String>();
-    for (Trial trial : verbose ? trials : List.<Trial>of()) {
-      lines.add(
-          "  %-10s  %s: %s"
-              .formatted(
-                  Prose.word(trial.result()), trial.damage().description(), trial.damage().line()));
+    for (Trial trial : trials) {
+      if (verbose) {
+        lines.add(
+            "  %-10s  %s".formatted(Prose.word(trial.result()), trial.damage().description()));
+        Stream.of("$ " + trial.damage().line(), trial.reason())
+            .filter(text -> !text.isEmpty())
+            .forEach(text -> lines.add(" ".repeat(14) + text));
+      } else if (trial.result() == Result.IMPOSSIBLE) {
+        lines.add(
+            "  not possible here: %s (%s)".formatted(trial.damage().description(), trial.reason()));
+      }
     }
     int noticed = descriptions(Result.NOTICED).size();
     int missed = descriptions(Result.MISSED).size();
+    boolean hasBoth =
+        goals.stream().anyMatch(Goal.Healthy.class::isInstance)
+            && goals.stream().anyMatch(Goal.Keeps.class::isInstance);
     lines.add(
         "the goals notice %s of %s".formatted(noticed, Prose.count(noticed + missed, "damage"))
-            + (missed == 0
+            + (missed == 0 || hasBoth
                 ? ""
                 : "; the goals \"ends: healthy\" and \"keeps: all\" notice most others"));
-    descriptions(Result.IMPOSSIBLE)
-        .forEach(damage -> lines.add("not tried, because its command fails here: " + damage));
     return List.copyOf(lines);
   }
 }

@@ -67,6 +67,16 @@ public final class ExerciseVerdict {
             .filter(Scorecard.Standing::met)
             .map(Scorecard.Standing::goal)
             .toList();
+    for (Goal goal : stage.scenario().goals()) {
+      if (goal instanceof Goal.Reads reads && exercise.answer().isEmpty()) {
+        for (String text : play.get().state().absentTexts(reads)) {
+          ledger.warn(
+              title(goal),
+              "the output lacks \"%s\" at the start already; check that it could show that text"
+                  .formatted(text));
+        }
+      }
+    }
     for (String machine : exercise.gone()) {
       if (stage.cluster().infrastructure().machine(machine).powered()) {
         ledger.fail(
@@ -121,12 +131,9 @@ public final class ExerciseVerdict {
     boolean tooShort =
         standings.stream().allMatch(Scorecard.Standing::met) && !play.get().isSolved();
     for (int i = 0; i < standings.size(); i++) {
-      Optional<String> unknown =
-          play.get()
-              .unknownException(standings.get(i).goal())
-              .filter(_ -> exercise.answer().isEmpty());
-      if (unknown.isPresent()) {
-        ledger.fail(numbers.get(i), stage.nowNanos(), unknown.get());
+      List<String> errors = play.get().state().wrongExceptions(standings.get(i).goal());
+      if (!errors.isEmpty() && exercise.answer().isEmpty()) {
+        ledger.fail(numbers.get(i), stage.nowNanos(), String.join("; ", errors));
       } else if (!tried) {
         ledger.decide(
             numbers.get(i),
@@ -148,7 +155,9 @@ public final class ExerciseVerdict {
   private void decide(int number, Scorecard.Standing standing, ConditionSubjects subjects) {
     Goal goal = standing.goal();
     String detail =
-        Stream.of(standing.values(), isGiven(goal) ? "it was met at the start already" : "")
+        Stream.of(
+                standing.values(),
+                standing.met() && isGiven(goal) ? "it was met at the start already" : "")
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("; "));
     ledger.decide(

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.cluster.Asset.Aspect;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * @param description a text such as "service shop is deleted"
  */
 public record RepairDamage(String description, String line) {
-  /** The most targets for one row of the table. */
+  /** The most targets of one kind for one row of the table, besides those that a goal excepts. */
   static final int MAX_TARGETS = 3;
 
   private static final String MANIFESTS = "/etc/kubernetes/manifests/";
@@ -37,6 +38,7 @@ public record RepairDamage(String description, String line) {
     WORKLOAD,
     PORTS,
     BUDGET,
+    CONTAINER,
     AUTOLOCK,
     /** A worker that accepts containers. */
     WORKER,
@@ -82,7 +84,7 @@ public record RepairDamage(String description, String line) {
               ""),
           new Row(
               Target.WORKLOAD,
-              "<subject> has one replica less",
+              "<subject> is scaled down to <fewer>",
               UPDATE + "--replicas <fewer> <name>",
               "kubectl scale <object> --replicas <fewer>"),
           new Row(
@@ -90,6 +92,14 @@ public record RepairDamage(String description, String line) {
               "<subject> runs another image",
               UPDATE + "--image " + OTHER_IMAGE + " <name>",
               "kubectl set image <object> '*=" + OTHER_IMAGE + "'"),
+          new Row(
+              Target.WORKLOAD,
+              "<subject> runs a variant of its image",
+              UPDATE
+                  + "--image $(docker service inspect -f"
+                  + " '{{.Spec.TaskTemplate.ContainerSpec.Image}}' <name>)-alpine <name>",
+              "kubectl set image <object> \"*=$(kubectl get <object> -o"
+                  + " jsonpath='{.spec.template.spec.containers[0].image}')-alpine\""),
           new Row(
               Target.WORKLOAD,
               "<subject> is pinned to <worker>",
@@ -115,6 +125,8 @@ public record RepairDamage(String description, String line) {
               "",
               "kubectl patch <object> --type merge -p"
                   + " '{\"spec\":{\"minAvailable\":0,\"maxUnavailable\":null}}'"),
+          new Row(
+              Target.CONTAINER, "<subject> is left stopped", "ssh <place> docker stop <name>", ""),
           new Row(
               Target.AUTOLOCK,
               "autolock is switched off",
@@ -181,9 +193,24 @@ public record RepairDamage(String description, String line) {
         "ssh <name> mv " + MANIFESTS + program + ".yaml /tmp");
   }
 
-  /** Returns the damages that fit a cluster as it is now. */
-  static List<RepairDamage> allFor(SimCluster cluster) {
-    List<Asset> assets = cluster.audit().assets();
+  /**
+   * Returns the damages that fit a cluster as it is now.
+   *
+   * @param atStart its assets before the repair
+   */
+  static List<RepairDamage> allFor(SimCluster cluster, List<Asset> atStart) {
+    List<Asset> assets =
+        cluster.audit().assets().stream().map(one -> withFewest(one, atStart)).toList();
+    List<String> exceptions =
+        cluster.setup().scenario().goals().stream()
+            .flatMap(goal -> goal.except().stream())
+            .toList();
+    // The goals are most likely to miss a damage where they have an exception.
+    List<String> excepted =
+        assets.stream()
+            .filter(one -> exceptions.stream().anyMatch(one::isNamedBy))
+            .map(Asset::subject)
+            .toList();
     Optional<String> worker =
         targets(Target.WORKER, cluster, assets).stream().map(Asset::name).findFirst();
     var damages = new ArrayList<RepairDamage>();
@@ -192,8 +219,12 @@ public record RepairDamage(String description, String line) {
       if (line.isEmpty() || (line.contains("<worker>") && worker.isEmpty())) {
         continue;
       }
-      for (Asset target :
-          targets(row.target(), cluster, assets).stream().limit(MAX_TARGETS).toList()) {
+      var counts = new HashMap<String, Integer>();
+      for (Asset target : targets(row.target(), cluster, assets)) {
+        if (!excepted.contains(target.subject())
+            && counts.merge(target.kind(), 1, Integer::sum) > MAX_TARGETS) {
+          continue;
+        }
         damages.add(
             new RepairDamage(
                 fill(row.description(), target, worker.orElse("")),
@@ -201,6 +232,18 @@ public record RepairDamage(String description, String line) {
       }
     }
     return damages;
+  }
+
+  /** To undo what a solution has scaled up is no damage, so the count of the start is the limit. */
+  private static Asset withFewest(Asset asset, List<Asset> atStart) {
+    if (asset.aspect() != Aspect.REPLICAS) {
+      return asset;
+    }
+    return atStart.stream()
+        .filter(one -> one.aspect() == Aspect.REPLICAS && one.subject().equals(asset.subject()))
+        .filter(one -> one.count() > 0 && one.count() < asset.count())
+        .findFirst()
+        .orElse(asset);
   }
 
   private static List<Asset> targets(Target target, SimCluster cluster, List<Asset> assets) {
@@ -218,6 +261,7 @@ public record RepairDamage(String description, String line) {
           with(Aspect.IDENTITY, assets)
               .filter(one -> one.kind().equals("poddisruptionbudget"))
               .toList();
+      case CONTAINER -> with(Aspect.STATE, assets).filter(one -> one.count() > 0).toList();
       case AUTOLOCK ->
           with(Aspect.IDENTITY, assets).filter(one -> one.subject().equals("autolock")).toList();
       case WORKER ->
@@ -251,6 +295,7 @@ public record RepairDamage(String description, String line) {
     String namespace = slash < 0 ? "" : " -n " + target.name().substring(0, slash);
     return text.replace("<subject>", target.subject())
         .replace("<object>", target.kind() + "/" + name + namespace)
+        .replace("<place>", target.name().substring(0, Math.max(0, slash)))
         .replace("<kind>", target.kind())
         .replace("<name>", name)
         .replace("<fewer>", Integer.toString(target.count() - 1))

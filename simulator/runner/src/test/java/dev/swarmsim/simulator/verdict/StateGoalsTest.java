@@ -59,8 +59,9 @@ class StateGoalsTest {
           file(
               KUBERNETES,
               HEALTHY,
-              "{text: keeps, keeps: all, except: settings of web}",
-              "{text: reads, kubectl: get deployment web -o wide, shows: 'nginx:1.26'}"),
+              "{text: keeps, keeps: all, except: settings of deployment web}",
+              "{text: reads, kubectl: \"get deployment web -o jsonpath='[{..image}]'\", shows:"
+                  + " '[nginx:1.26]'}"),
           "cordon",
           file(
               KUBERNETES,
@@ -113,7 +114,11 @@ class StateGoalsTest {
       textBlock =
           """
           rollback | kubectl rollout undo deployment web |
-          rollback | kubectl set image deployment/web nginx=nginx:1.25 | does not show "nginx:1.26"
+          rollback | kubectl set image deployment/web nginx=nginx:1.26-alpine | it prints: [nginx:1.26-alpine]
+          rollback | kubectl rollout undo deployment web; kubectl patch service web -p '{"spec":{"selector":{"a":"b"}}}' | settings of service web
+          cordon   | kubectl cordon w1; kubectl delete storageclass standard | storageclass standard is missing
+          cordon   | kubectl cordon w1; kubectl taint node cp1 node-role.kubernetes.io/control-plane- | node cp1 has lost a taint
+          cordon   | kubectl cordon w1; kubectl label deployment web app- | deployment web has lost a label
           rollback | kubectl delete deployment web; kubectl create deployment web --image nginx:1.26 --replicas 4 | deployment web was deleted and created again
           cordon   | kubectl cordon w1 |
           cordon   | kubectl taint node w1 a=b:NoSchedule | does not show "SchedulingDisabled"
@@ -161,6 +166,11 @@ class StateGoalsTest {
               docker service scale -d web=3 | replicas of web |
               docker service update -d --publish-rm 80 web | settings of web | service web has lost a port
               docker service rm web | web |
+          docker service rm web | svc web | did you mean: service web
+          ssh w1 docker stop cache | | container w1/cache does not run
+          docker service update -d --label-add note=x web | |
+          docker swarm update --cert-expiry 1h | | settings of swarm
+          docker swarm update --cert-expiry 1h | settings of swarm |
           """)
   void keepsNamesWhatIsLostUnlessThatIsExcepted(String line, String except, String reason)
       throws ScenarioException {
@@ -276,10 +286,11 @@ class StateGoalsTest {
       delimiter = '|',
       textBlock =
           """
-          kubectl: delete pod x | may only read
-          kubectl: get pods -w | may only read
+          kubectl: delete pod x | cannot use this command
+          kubectl: get pods -w | cannot use this command
           kubectl: get pods --frob | unknown flag
           docker: service ls | docker
+          kubectl: get pods > file | has no shell
           kubectl: get pods, except: x | except
           ends: well | healthy
           keeps: all, shows: x | shows
@@ -314,6 +325,50 @@ class StateGoalsTest {
     assertTrue(
         onWeak.descriptions(ExerciseAttack.Result.NOTICED).contains("service web is deleted"));
     assertEquals(List.of(), onStrong.warnings());
+  }
+
+  @Test
+  void exceptionThatFitsTwoKindsNeedsItsKind() throws ScenarioException {
+    String file = file(KUBERNETES, "{text: keeps, keeps: all, except: web}");
+
+    assertReason("could mean", failed(solved(file, "true")));
+  }
+
+  @Test
+  void goalThatCannotFailIsReported() throws ScenarioException {
+    String field =
+        file(
+            SWARM, "{text: t, docker: \"node inspect -f '{{.Spec.Labels.dsik}}' w2\", lacks: ssd}");
+    String text = file(SWARM, "{text: t, docker: node ls, lacks: [w1, W2]}");
+
+    List<String> warnings = ScenarioRun.run(solved(text, "true"), RunSettings.DEFAULT).findings();
+
+    assertEquals(1, warnings.size(), warnings::toString);
+    assertTrue(warnings.getFirst().contains("lacks \"W2\" at the start"));
+    assertTrue(
+        ScenarioRun.run(solved(field, "true"), RunSettings.DEFAULT)
+            .findings()
+            .getFirst()
+            .contains("lacks \"ssd\""));
+  }
+
+  @Tag("slow")
+  @Test
+  void attackTriesEachKindAndEveryExceptedObject() throws ScenarioException {
+    String start =
+        KUBERNETES
+            + """
+              - {at: 21s, on: cp1, shell: "for n in a b c z; do kubectl create configmap $n; done"}
+            """;
+    String file = file(start, HEALTHY, "{text: keeps, keeps: all, except: z}");
+
+    ExerciseAttack attack = ExerciseAttack.of(solved(file, "true"));
+
+    assertEquals(
+        List.of("configmap z is deleted", "configmap z is deleted and created again"),
+        attack.descriptions(ExerciseAttack.Result.MISSED));
+    assertTrue(
+        attack.descriptions(ExerciseAttack.Result.NOTICED).contains("deployment web is deleted"));
   }
 
   @Test

@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.swarm;
 
+import dev.swarmsim.scheduler.model.Annotations;
 import dev.swarmsim.scheduler.model.Cluster;
+import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.NodeStatus;
@@ -59,6 +61,9 @@ record SwarmAudit(SimWorld world, WorldFacts facts) implements ClusterAudit {
         if (cluster.getSpec().getAutoLockManagers()) {
           assets.add(Asset.of("", "autolock", Aspect.IDENTITY, 0));
         }
+        ClusterSpec settings =
+            cluster.getSpec().toBuilder().clearAutoLockManagers().clearForceRotateCa().build();
+        assets.add(Asset.of("", "swarm", Aspect.SETTINGS, List.of(settings)));
       }
       world
           .names()
@@ -76,6 +81,7 @@ record SwarmAudit(SimWorld world, WorldFacts facts) implements ClusterAudit {
     assets.add(
         Asset.of("service", name, Aspect.REPLICAS, (int) spec.getReplicated().getReplicas()));
     assets.add(Asset.of("service", name, Aspect.SETTINGS, List.of(settings(spec))));
+    assets.add(Asset.of("service", name, Aspect.LABELS, labels(spec.getAnnotations())));
   }
 
   /**
@@ -86,7 +92,6 @@ record SwarmAudit(SimWorld world, WorldFacts facts) implements ClusterAudit {
     TaskSpec task = spec.getTask();
     return List.of(
         task.toBuilder().clearForceUpdate().setPlacement(task.getPlacement()).build(),
-        spec.getAnnotations(),
         spec.getUpdate(),
         spec.getRollback(),
         spec.getEndpoint().getMode());
@@ -109,14 +114,13 @@ record SwarmAudit(SimWorld world, WorldFacts facts) implements ClusterAudit {
             name,
             Aspect.AVAILABILITY,
             spec.getAvailability() == NodeSpec.Availability.ACTIVE ? 1 : 0));
-    assets.add(
-        Asset.of(
-            "node",
-            name,
-            Aspect.LABELS,
-            spec.getAnnotations().getLabelsMap().entrySet().stream()
-                .map(label -> label.getKey() + "=" + label.getValue())
-                .toList()));
+    assets.add(Asset.of("node", name, Aspect.LABELS, labels(spec.getAnnotations())));
+  }
+
+  private static List<String> labels(Annotations annotations) {
+    return annotations.getLabelsMap().entrySet().stream()
+        .map(label -> label.getKey() + "=" + label.getValue())
+        .toList();
   }
 
   private void addLocal(String name, List<Asset> assets) {
@@ -131,16 +135,18 @@ record SwarmAudit(SimWorld world, WorldFacts facts) implements ClusterAudit {
                 List.of(volume.createdAtNanos())));
       }
     }
-    runtime
-        .unsorted()
-        .filter(Container::isOwn)
-        .forEach(container ->
-            assets.add(
-                Asset.of(
-                    "container",
-                    name + "/" + container.name(),
-                    Aspect.IDENTITY,
-                    List.of(container.id()))));
+    for (Container container : runtime.all()) {
+      if (container.isOwn()) {
+        String path = name + "/" + container.name();
+        assets.add(Asset.of("container", path, Aspect.IDENTITY, List.of(container.id())));
+        assets.add(
+            Asset.of(
+                "container",
+                path,
+                Aspect.STATE,
+                container.state() == Container.State.RUNNING ? 1 : 0));
+      }
+    }
   }
 
   private Optional<Node> nodeOf(String machine, Store store) {

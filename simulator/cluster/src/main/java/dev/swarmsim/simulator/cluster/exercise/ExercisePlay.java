@@ -6,13 +6,11 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.Exercise;
-import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 
 /** An exercise from its start on: its goals, its rules, and the lines that have been typed. */
@@ -121,9 +119,9 @@ public final class ExercisePlay {
     return goals;
   }
 
-  /** Returns the error for an exception of a goal that names nothing. */
-  public Optional<String> unknownException(Goal goal) {
-    return state.unknownException(goal);
+  /** Returns the judge of the goals that are no conditions. */
+  public StateGoals state() {
+    return state;
   }
 
   /** Returns whether all goals are met, and have been for long enough. */

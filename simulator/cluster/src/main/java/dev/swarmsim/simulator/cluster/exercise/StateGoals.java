@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Goal;
+import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.Suggestions;
 import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
@@ -20,8 +21,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Judges the goals that examine the cluster's state, and are no conditions. */
-final class StateGoals {
+public final class StateGoals {
   private static final Set<WorldPart> STORED = EnumSet.of(WorldPart.MACHINES, WorldPart.OBJECTS);
+
+  /** How much of an output a reason quotes. */
+  private static final int MAX_SHOWN = 200;
 
   private final SimCluster cluster;
   private final ClusterAudit audit;
@@ -126,19 +130,43 @@ final class StateGoals {
       return Optional.of(
           line + " fails: " + result.get().stderr().strip().lines().findFirst().orElse(""));
     }
+    if (output.contains("<no value>")) {
+      return Optional.of(
+          line + " prints <no value>, so its template names a field that does not exist");
+    }
     return Stream.concat(
             goal.shows().stream()
                 .filter(text -> !output.contains(text))
                 .map(text -> "does not show \"" + text),
             goal.lacks().stream().filter(output::contains).map(text -> "shows \"" + text))
         .findFirst()
-        .map(problem -> line + " " + problem + "\"");
+        .map(problem -> "%s %s\"; it prints: %s".formatted(line, problem, brief(output)));
   }
 
-  /**
-   * Returns the error for an exception of a goal that names nothing which the cluster has or had.
-   */
-  Optional<String> unknownException(Goal goal) {
+  private static String brief(String output) {
+    String text = Prose.oneLine(output).replaceAll("\\s+", " ").strip();
+    return text.isEmpty()
+        ? "(nothing)"
+        : text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + "...";
+  }
+
+  /** Returns the texts under {@code lacks} that the output lacks now. They may be mistyped. */
+  public List<String> absentTexts(Goal.Reads goal) {
+    return audit
+        .read(goal.command())
+        .filter(result -> result.exitCode() == 0)
+        .map(result ->
+            goal.lacks().stream().filter(text -> !result.output().contains(text)).toList())
+        .orElse(List.of());
+  }
+
+  /** Returns what the cluster had at the start. */
+  public List<Asset> atStart() {
+    return atStart;
+  }
+
+  /** Returns an error for each exception that names nothing, or objects of two kinds. */
+  public List<String> wrongExceptions(Goal goal) {
     var known = new ArrayList<>(atStart);
     if (goal instanceof Goal.Healthy) {
       known.addAll(audit.assets());
@@ -148,13 +176,33 @@ final class StateGoals {
           .forEach(name -> known.add(Asset.of("node", name, Asset.Aspect.IDENTITY, 0)));
       known.removeIf(asset -> !asset.title().equals(asset.name()));
     }
-    return goal.except().stream()
-        .filter(exception -> known.stream().noneMatch(asset -> asset.isNamedBy(exception)))
-        .findFirst()
-        .map(exception ->
-            "the exception \"%s\" names nothing that this goal examines".formatted(exception)
-                + Suggestions.nearest(exception, known.stream().map(Asset::title).toList())
-                    .map("; did you mean: "::concat)
-                    .orElse(""));
+    var errors = new ArrayList<String>();
+    for (String exception : goal.except()) {
+      List<Asset> named = known.stream().filter(asset -> asset.isNamedBy(exception)).toList();
+      if (named.isEmpty()) {
+        errors.add(
+            "the exception \"%s\" names nothing that this goal examines%s"
+                .formatted(exception, suggestion(exception, known)));
+      } else if (goal instanceof Goal.Keeps
+          && named.stream().map(Asset::kind).distinct().count() > 1) {
+        List<String> subjects = named.stream().map(Asset::subject).distinct().toList();
+        errors.add(
+            "the exception \"%s\" could mean %s; add the kind"
+                .formatted(exception, String.join(" or ", subjects)));
+      }
+    }
+    return errors;
+  }
+
+  private static String suggestion(String exception, List<Asset> known) {
+    String lastWord = exception.replaceFirst(".*[ /]", "");
+    return Suggestions.nearest(exception, known.stream().map(Asset::title).toList())
+        .or(() ->
+            known.stream()
+                .filter(asset -> asset.isNamedBy(lastWord))
+                .map(Asset::subject)
+                .findFirst())
+        .map("; did you mean: "::concat)
+        .orElse("");
   }
 }

@@ -45,7 +45,7 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
     for (ApiKind kind : ApiKind.values()) {
       for (Tree object : cluster.objects().all(kind)) {
         if (kind != ApiKind.NODE
-            && UserWrites.isOfUser(kind, object)
+            && (kind == ApiKind.STORAGE_CLASS || UserWrites.isOfUser(kind, object))
             && !object.isDeleting()
             && !Pods.isMirror(object)) {
           addObject(object, assets);
@@ -71,6 +71,13 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
       assets.add(Asset.of(kind, name, Aspect.REPLICAS, object.count("spec.replicas")));
     }
     assets.add(Asset.of(kind, name, Aspect.SETTINGS, settings(object)));
+    assets.add(Asset.of(kind, name, Aspect.LABELS, labels(object)));
+  }
+
+  private static List<String> labels(Tree object) {
+    return object.labels().keys().stream()
+        .map(key -> key + "=" + object.labels().value(key))
+        .toList();
   }
 
   /** A restart of a workload changes no setting. */
@@ -91,8 +98,13 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
             .anyMatch(taint ->
                 !List.of(Nodes.NOT_READY, Nodes.UNREACHABLE).contains(taint.text("key"))
                     && !taint.text("effect").equals("PreferNoSchedule"));
-    List<String> labels =
-        node.labels().keys().stream().map(key -> key + "=" + node.labels().value(key)).toList();
+    // The node controller sets and removes the taints with this prefix.
+    List<String> taints =
+        Nodes.taints(node).stream()
+            .filter(taint -> !taint.text("key").startsWith("node.kubernetes.io/"))
+            .map(
+                taint -> taint.text("key") + "=" + taint.text("value") + ":" + taint.text("effect"))
+            .toList();
     assets.add(Asset.of("node", node.name(), Aspect.IDENTITY, 0));
     assets.add(
         Asset.of(
@@ -100,7 +112,8 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
             node.name(),
             Aspect.AVAILABILITY,
             isTainted || node.flag("spec.unschedulable") ? 0 : 1));
-    assets.add(Asset.of("node", node.name(), Aspect.LABELS, labels));
+    assets.add(Asset.of("node", node.name(), Aspect.LABELS, labels(node)));
+    assets.add(Asset.of("node", node.name(), Aspect.TAINTS, taints));
   }
 
   @Override

@@ -6,12 +6,14 @@ import dev.swarmsim.simulator.scenario.Goal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the goals of an exercise. */
 final class GoalReader {
   private static final int MAX_GOALS = 20;
   private static final int MAX_TEXTS = 100;
+  private static final Pattern SHELL_SYNTAX = Pattern.compile(" [|>&]|; |\\$\\(");
 
   /** By client, the commands that read only stored objects. Each has the words for its error. */
   private static final Map<String, Reading> READING =
@@ -102,11 +104,21 @@ final class GoalReader {
 
   private static boolean onlyReads(Action.Command command, DocumentValue value) {
     Reading reading = READING.get(command.program());
-    if (!command.mentions().isEmpty()) {
+    if (command.command().startsWith(command.program() + " ")) {
+      // The reader of steps has reported that.
+      return false;
+    } else if (SHELL_SYNTAX
+        .matcher(command.command().replaceAll("'[^']*'|\"[^\"]*\"", "x"))
+        .find()) {
+      value.reject(
+          "the command of a goal has no shell; select a field with its own options, and use shows"
+              + " or lacks");
+      return false;
+    } else if (!command.mentions().isEmpty()) {
       value.reject("the command of a goal cannot use the output of a step");
       return false;
     } else if (!command.command().replaceAll(" +", " ").matches(reading.pattern())) {
-      value.reject("the command of a goal may only read stored objects; use " + reading.words());
+      value.reject("a goal cannot use this command; it can use " + reading.words());
       return false;
     }
     return true;

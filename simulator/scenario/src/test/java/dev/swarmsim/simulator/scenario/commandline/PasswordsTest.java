@@ -15,6 +15,7 @@ class PasswordsTest {
           login -u a -p 'x y' hub.example                | login -u a -p *** hub.example
           docker A=1 login -px --password=y              | docker A=1 login -p*** --password=***
           login --password-stdin -u a <<< x              | login --password-stdin -u a <<< ***
+          export ETCDCTL_KEY=$P/server.key API_KEY=/x/y | export ETCDCTL_KEY=$P/server.key API_KEY=***
           run -p 80:80 -e 'DB_PASSWORD=x y' login        | run -p 80:80 -e DB_PASSWORD=*** login
           run -e URL=db://a:x@db/shop app                | run -e URL=db://a:***@db/shop app
           create secret generic a --from-literal=b=x     | create secret generic a --from-literal=b=***
