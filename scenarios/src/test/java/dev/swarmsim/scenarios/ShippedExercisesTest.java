@@ -113,6 +113,13 @@ class ShippedExercisesTest {
         arguments("repair-dead-managers-count", "m1 docker node promote w1 w2", "No dead machine"),
         arguments("repair-dead-managers-count", "m1 restart m4 m5", "No dead machine"),
         arguments(
+            "repair-k8s-from-snapshot",
+            RESTORE_ETCD
+                    .formatted("backup.db --bump-revision 1000000 --mark-compacted")
+                    .replace("/var/lib/restored", "/tmp/etcd")
+                + SCALE.formatted(4),
+            "in the temporary directory /tmp/etcd"),
+        arguments(
             "repair-dead-managers-count",
             "m1 reboot\nm2 sleep 90; docker node demote m4 m5",
             "never loses its quorum"),

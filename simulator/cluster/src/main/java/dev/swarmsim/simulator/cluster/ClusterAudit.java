@@ -31,6 +31,11 @@ public interface ClusterAudit {
     return assets();
   }
 
+  /** Returns the subjects that a defect may have, besides the machines and the assets. */
+  default List<String> programs() {
+    return List.of();
+  }
+
   /** Returns the defects that the facts of conditions do not show. */
   default List<Defect> defects() {
     return List.of();

@@ -86,7 +86,7 @@ function twoLeaders({words}, {leader, rival, rivalIsOtherGroup, need, voters}) {
  */
 function noQuorum(state, {up, reach, voters, need}) {
   const count = `${reach.length} of ${plural(voters.length, state.words.voter)}`;
-  const cause = up.length > reach.length ? `the largest connected group has ${count}` : `${count} ${isAre(reach.length)} up`;
+  const cause = up.length > reach.length ? `the largest connected group has ${count}` : `${count} ${isAre(voters.length === 1 ? 1 : reach.length)} up`;
   const detail = servedPercent(state) === 100
     ? "The site stays up, but nothing can be changed."
     : `Nothing can be changed.${hasWorkloads(state) ? " Running containers keep running." : ""}`;

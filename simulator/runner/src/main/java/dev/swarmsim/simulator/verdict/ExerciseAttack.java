@@ -76,7 +76,7 @@ public record ExerciseAttack(List<Trial> trials) {
       // Every trial would fail, whatever the goals see of its damage.
       return List.of();
     }
-    return RepairDamage.allFor(cluster, solved.get().state().atStart()).stream()
+    return RepairDamage.allFor(cluster, solved.get().state()).stream()
         .<Supplier<Trial>>map(
             damage -> () -> attempt(scenario, settings, solution, machine, damage))
         .toList();

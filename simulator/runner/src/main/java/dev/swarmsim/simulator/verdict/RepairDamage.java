@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.verdict;
 import dev.swarmsim.simulator.cluster.Asset;
 import dev.swarmsim.simulator.cluster.Asset.Aspect;
 import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.exercise.StateGoals;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ public record RepairDamage(String description, String line) {
     PORTS,
     BUDGET,
     CONTAINER,
-    AUTOLOCK,
+    FILE,
     /** A worker that accepts containers. */
     WORKER,
     /** The last manager, which is enough since all are alike. */
@@ -128,9 +129,20 @@ public record RepairDamage(String description, String line) {
           new Row(
               Target.CONTAINER, "<subject> is left stopped", "ssh <place> docker stop <name>", ""),
           new Row(
-              Target.AUTOLOCK,
-              "autolock is switched off",
-              "docker swarm update --autolock=false",
+              Target.FILE,
+              "<subject> is deleted",
+              "ssh <place> rm /<name>",
+              "ssh <place> rm /<name>"),
+          new Row(
+              Target.MANAGER,
+              "autolock is switched on or off",
+              "docker swarm update --autolock=$(docker swarm unlock-key -q >/dev/null 2>&1 && echo"
+                  + " false || echo true)",
+              ""),
+          new Row(
+              Target.MANAGER,
+              "the swarm notices a lost node only after days",
+              "docker swarm update --dispatcher-heartbeat 24h",
               ""),
           new Row(
               Target.WORKER,
@@ -173,6 +185,16 @@ public record RepairDamage(String description, String line) {
           dead("kube-controller-manager"),
           dead("kube-apiserver"),
           new Row(
+              Target.MANIFESTS,
+              "the key of the cluster's CA is deleted on <name>",
+              "",
+              "ssh <name> rm /etc/kubernetes/pki/ca.key"),
+          new Row(
+              Target.MANIFESTS,
+              "the API server on <name> allows every request",
+              "",
+              "ssh <name> sed -i s/Node,RBAC/AlwaysAllow/ " + MANIFESTS + "kube-apiserver.yaml"),
+          new Row(
               Target.UNITS,
               "kube-scheduler on <name> is left dead",
               "",
@@ -196,11 +218,17 @@ public record RepairDamage(String description, String line) {
   /**
    * Returns the damages that fit a cluster as it is now.
    *
-   * @param atStart its assets before the repair
+   * @param goals the judge of the exercise, which knows what the cluster had at its start
    */
-  static List<RepairDamage> allFor(SimCluster cluster, List<Asset> atStart) {
+  static List<RepairDamage> allFor(SimCluster cluster, StateGoals goals) {
+    List<Asset> present = goals.assets();
     List<Asset> assets =
-        cluster.audit().assets().stream().map(one -> withFewest(one, atStart)).toList();
+        present.stream()
+            .filter(one ->
+                !one.kind().equals("file")
+                    || (goals.atStart().contains(one) && !hasCopy(one, present)))
+            .map(one -> withFewest(one, goals.atStart()))
+            .toList();
     List<String> exceptions =
         cluster.setup().scenario().goals().stream()
             .flatMap(goal -> goal.except().stream())
@@ -234,6 +262,15 @@ public record RepairDamage(String description, String line) {
     return damages;
   }
 
+  /** To delete one of two copies of a file is no damage. */
+  private static boolean hasCopy(Asset file, List<Asset> assets) {
+    return assets.stream()
+        .anyMatch(other ->
+            !other.equals(file)
+                && other.kind().equals(file.kind())
+                && other.values().equals(file.values()));
+  }
+
   /** To undo what a solution has scaled up is no damage, so the count of the start is the limit. */
   private static Asset withFewest(Asset asset, List<Asset> atStart) {
     if (asset.aspect() != Aspect.REPLICAS) {
@@ -252,7 +289,7 @@ public record RepairDamage(String description, String line) {
       case OBJECT ->
           with(Aspect.IDENTITY, assets)
               .filter(one ->
-                  !one.kind().matches("|node|volume|container")
+                  !one.kind().matches("|node|volume|container|file")
                       && !one.subject().matches("network (ingress|bridge|host)"))
               .toList();
       case WORKLOAD -> with(Aspect.REPLICAS, assets).filter(one -> one.count() > 0).toList();
@@ -262,8 +299,7 @@ public record RepairDamage(String description, String line) {
               .filter(one -> one.kind().equals("poddisruptionbudget"))
               .toList();
       case CONTAINER -> with(Aspect.STATE, assets).filter(one -> one.count() > 0).toList();
-      case AUTOLOCK ->
-          with(Aspect.IDENTITY, assets).filter(one -> one.subject().equals("autolock")).toList();
+      case FILE -> with(Aspect.IDENTITY, assets).filter(one -> one.kind().equals("file")).toList();
       case WORKER ->
           nodes(Facts.Role.WORKER, cluster, assets).stream()
               .filter(one -> one.count() > 0)

@@ -35,7 +35,7 @@ class StateGoalsTest {
       steps:
         - {at: 5s, on: m1, shell: "echo x | docker secret create key -; echo y | docker config create page -"}
         - {at: 6s, on: m1, docker: "service create -d --name web --replicas 4 -p 8080:80 nginx:1.26"}
-        - {at: 7s, on: w1, shell: "docker volume create data; docker run -d --name cache redis"}
+        - {at: 7s, on: w1, shell: "docker volume create data; docker run -d --name cache redis; echo n > notes"}
         - {at: 8s, on: m1, docker: node update --label-add disk=ssd w2}
         - {at: 20s, on: m1, docker: "service update -d --image nginx:1.27 web"}
       """;
@@ -170,6 +170,12 @@ class StateGoalsTest {
           ssh w1 docker stop cache | | container w1/cache does not run
           docker service update -d --label-add note=x web | |
           docker swarm update --cert-expiry 1h | | settings of swarm
+          docker swarm update --autolock=true | | settings of autolock
+          ssh w1 rm notes | | file w1/root/notes is missing
+          ssh w1 rm notes | notes |
+          ssh w1 mv notes /tmp | | file w1/root/notes is missing
+          scp w1:notes /srv/other; ssh w1 rm notes | |
+          ssh w1 'echo more >> notes' | |
           docker swarm update --cert-expiry 1h | settings of swarm |
           """)
   void keepsNamesWhatIsLostUnlessThatIsExcepted(String line, String except, String reason)

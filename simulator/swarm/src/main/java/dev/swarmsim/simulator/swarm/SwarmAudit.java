@@ -58,9 +58,10 @@ record SwarmAudit(SimWorld world, WorldFacts facts) implements ClusterAudit {
       addIdentities(store, ObjectKind.SECRET, assets);
       addIdentities(store, ObjectKind.CONFIG, assets);
       for (Cluster cluster : store.all(ObjectKind.CLUSTER)) {
-        if (cluster.getSpec().getAutoLockManagers()) {
-          assets.add(Asset.of("", "autolock", Aspect.IDENTITY, 0));
-        }
+        // A new key locks the managers out as surely as a new lock, if it is not written down.
+        List<String> key =
+            List.of(cluster.getSpec().getAutoLockManagers() ? cluster.getUnlockKey() : "");
+        assets.add(Asset.of("", "autolock", Aspect.SETTINGS, key));
         ClusterSpec settings =
             cluster.getSpec().toBuilder().clearAutoLockManagers().clearForceRotateCa().build();
         assets.add(Asset.of("", "swarm", Aspect.SETTINGS, List.of(settings)));

@@ -30,6 +30,7 @@ public final class StateGoals {
   private final SimCluster cluster;
   private final ClusterAudit audit;
   private final List<String> gone;
+  private final HomeFiles files;
   private final List<Asset> atStart;
 
   /** Call it at the start of the exercise. */
@@ -37,11 +38,18 @@ public final class StateGoals {
     this.cluster = cluster;
     this.audit = cluster.audit();
     this.gone = gone;
-    this.atStart = withManagers(audit.lastAssets());
+    this.files = new HomeFiles(cluster, gone);
+    this.atStart = withSharedAssets(audit.lastAssets());
   }
 
-  private List<Asset> withManagers(List<Asset> assets) {
+  /** Returns what the cluster has now. */
+  public List<Asset> assets() {
+    return withSharedAssets(audit.assets());
+  }
+
+  private List<Asset> withSharedAssets(List<Asset> assets) {
     var all = new ArrayList<>(assets);
+    all.addAll(files.assets());
     all.add(
         Asset.of(
             "",
@@ -103,9 +111,12 @@ public final class StateGoals {
 
   private Optional<String> loss(List<Asset> demanded) {
     var present = new HashMap<String, Asset>();
-    withManagers(audit.assets()).forEach(asset -> present.put(keyOf(asset), asset));
+    assets().forEach(asset -> present.put(keyOf(asset), asset));
     for (Asset asset : demanded) {
       Asset later = present.get(keyOf(asset));
+      if (asset.kind().equals(HomeFiles.KIND) && (later != null || files.has(asset))) {
+        continue;
+      }
       Optional<String> loss =
           later == null ? Optional.of(asset.subject() + " is missing") : asset.lossIn(later);
       if (loss.isPresent()) {
@@ -174,7 +185,9 @@ public final class StateGoals {
           .view()
           .names()
           .forEach(name -> known.add(Asset.of("node", name, Asset.Aspect.IDENTITY, 0)));
-      known.removeIf(asset -> !asset.title().equals(asset.name()));
+      audit.programs().forEach(name -> known.add(Asset.of("", name, Asset.Aspect.IDENTITY, 0)));
+      known.removeIf(
+          asset -> asset.kind().equals(HomeFiles.KIND) || !asset.title().equals(asset.name()));
     }
     var errors = new ArrayList<String>();
     for (String exception : goal.except()) {

@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kubectl.text.GoYaml;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import dev.swarmsim.simulator.machine.Infrastructure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -113,6 +114,26 @@ public record KubeadmFiles(Infrastructure infrastructure, String machine, HostFi
     }
     add(PlaneProgram.API_SERVER.manifest(), GoYaml.of(manifests().of(PlaneProgram.API_SERVER)));
     writeEtcd(etcd);
+  }
+
+  /** Returns the first of kubeadm's certificates, keys and kubeconfigs that a node lacks. */
+  public Optional<String> missingFile(boolean controlPlane) {
+    var paths =
+        new ArrayList<>(List.of(KUBELET_CONF, KUBELET_CONFIG, Credentials.DIRECTORY + "ca.crt"));
+    if (controlPlane) {
+      PAIRS.forEach(pair ->
+          paths.addAll(
+              List.of(
+                  Credentials.DIRECTORY + pair + ".crt", Credentials.DIRECTORY + pair + ".key")));
+      paths.addAll(
+          List.of(
+              Credentials.DIRECTORY + "sa.key",
+              Credentials.DIRECTORY + "sa.pub",
+              DIRECTORY + "/admin.conf",
+              PlaneManifests.kubeconfig(PlaneProgram.CONTROLLER_MANAGER),
+              PlaneManifests.kubeconfig(PlaneProgram.SCHEDULER)));
+    }
+    return paths.stream().filter(path -> read(path).isEmpty()).findFirst();
   }
 
   /** Returns the missing certificates and keys that another file has, each with that file. */

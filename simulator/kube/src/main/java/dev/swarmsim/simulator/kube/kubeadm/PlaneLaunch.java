@@ -311,7 +311,7 @@ public final class PlaneLaunch {
   // ---- What is not simulated
 
   /** Returns a sentence for each difference from kubeadm's manifest that has no effect here. */
-  List<String> notes() {
+  public List<String> notes() {
     var notes = new ArrayList<String>();
     List<String> ignored = rejection().isPresent() ? List.of() : ignoredFlags();
     if (!ignored.isEmpty()) {

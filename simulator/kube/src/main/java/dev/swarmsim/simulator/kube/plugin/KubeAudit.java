@@ -15,14 +15,17 @@ import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.KubeadmNode;
 import dev.swarmsim.simulator.kube.diagram.PodNames;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
+import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.plane.UserWrites;
+import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.machine.CommandClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The assets and the defects of a Kubernetes cluster. */
 record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
@@ -117,11 +120,22 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
   }
 
   @Override
+  public List<String> programs() {
+    return cluster.nodes().stream()
+        .filter(node -> node.kubeadm().isPresent())
+        .flatMap(node ->
+            Stream.of(PlaneProgram.values())
+                .map(program -> node.host().name() + "/" + program.command()))
+        .toList();
+  }
+
+  @Override
   public List<Defect> defects() {
     var defects = new ArrayList<Defect>();
     for (KubeNode node : cluster.nodes()) {
       if (node.role() != KubeNode.Role.NONE) {
         defectOf(node).ifPresent(text -> defects.add(new Defect(node.host().name(), text)));
+        node.kubeadm().ifPresent(own -> addDefectsOfFiles(node, own, defects));
       }
     }
     for (String program : List.of(KubeNode.SCHEDULER, KubeNode.CONTROLLER_MANAGER)) {
@@ -146,12 +160,14 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
     String name = node.host().name();
     Optional<String> stopped =
         node.programs().stream().filter(program -> !runs(node, program)).findFirst();
+    Optional<String> misled =
+        node.apiServer().flatMap(server -> server.misledClients().stream().findFirst());
     if (stopped.isPresent()) {
       return Optional.of("%s does not run on %s".formatted(stopped.get(), name));
-    } else if (node.apiServer()
-        .filter(server -> server.isStale() || !server.misledClients().isEmpty())
-        .isPresent()) {
-      return Optional.of("the API server on %s or its clients have stale caches".formatted(name));
+    } else if (node.apiServer().filter(ApiServerProcess::isStale).isPresent()) {
+      return Optional.of("the API server on %s has a stale cache".formatted(name));
+    } else if (misled.isPresent()) {
+      return Optional.of("the %s has a stale cache".formatted(MessagePort.programAt(misled.get())));
     } else if (node.apiServer().filter(ApiServerProcess::forbidsAdmin).isPresent()) {
       return Optional.of(
           "the API server on %s forbids the administrator's requests".formatted(name));
@@ -163,6 +179,37 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
           "etcd on %s would drop all other members at its next start".formatted(name));
     }
     return Optional.empty();
+  }
+
+  /** These would show only at the next restart, or in what is not simulated. */
+  private static void addDefectsOfFiles(KubeNode node, KubeadmNode own, List<Defect> defects) {
+    String name = node.host().name();
+    own.files()
+        .missingFile(node.role() == KubeNode.Role.CONTROL_PLANE)
+        .ifPresent(path -> defects.add(new Defect(name, name + " lacks " + path)));
+    for (PlaneProgram program : PlaneProgram.values()) {
+      own.containers()
+          .running(program)
+          .flatMap(container -> container.launch().notes().stream().findFirst())
+          .ifPresent(note ->
+              defects.add(
+                  new Defect(
+                      name + "/" + program.command(),
+                      "%s on %s may not work as before: %s"
+                          .formatted(program.command(), name, note))));
+    }
+    if (node.hasEtcd()) {
+      node.etcdPod()
+          .flags()
+          .map(flags -> flags.text(EtcdFlags.DATA_DIR))
+          .filter(directory -> directory.matches("/(tmp|var/tmp|run|dev/shm)(/.*)?"))
+          .ifPresent(directory ->
+              defects.add(
+                  new Defect(
+                      name + "/etcd",
+                      "etcd on %s has its data in the temporary directory %s"
+                          .formatted(name, directory))));
+    }
   }
 
   /** A kubelet that exits at each start has a process, which stands for its unit. */

@@ -92,7 +92,7 @@ public record KubeadmSystem(KubeSoftware cluster, String machine) implements Mac
     } else if (path.startsWith(Credentials.DIRECTORY)
         && node().role() == KubeNode.Role.CONTROL_PLANE) {
       return Stream.of(
-          "the control plane reads %s only when a program starts, and each file there stands for its first name"
+          "the control plane reads %s only when a program starts, and a file there keeps its role if it is renamed"
               .formatted(Credentials.DIRECTORY));
     } else if (UnixPaths.isIn(path, "/etc/cni")) {
       return Stream.of("the network of pods does not depend on /etc/cni here");
