@@ -17,7 +17,7 @@ exercise:
     - {text: All three managers reach each other, if: reachable(managers) == 3}
     - {text: No manager is removed from the swarm, always: managers >= 3}
     - {text: The swarm is healthy, ends: healthy}
-    - {text: "Nothing is lost, recreated or changed", keeps: all}
+    - {text: "Nothing is lost, recreated or changed", keeps: all, except: old-notes.txt}
   hints:
     - Ask each manager for itself. Choose m2 beside the input, and run `docker node ls` or `docker info` there.
     - A locked manager needs the swarm's present unlock key. Look at the files on m1 with `ls` and `cat`.

@@ -15,8 +15,7 @@ exercise:
   goals:
     - {text: The cluster accepts changes, if: writable}
     - {text: The shop has three pods, if: ready(shop) == 3}
-    # The mistyped flag may also be removed. The scheduler must still run.
-    - {text: The cluster is healthy, ends: healthy, except: kube-scheduler}
+    - {text: The cluster is healthy, ends: healthy}
     - {text: "Nothing is lost, recreated or changed", keeps: all}
   hints:
     - Without the API, ask the machine itself. `crictl ps -a` lists the containers of cp1, and `crictl logs ID` shows why one has exited.

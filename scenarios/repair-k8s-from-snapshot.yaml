@@ -21,7 +21,7 @@ exercise:
     - {text: The pod of `debug` is gone; no snapshot knows it, if: running(debug) == 0}
     - {text: The pod of `orders` is never stopped or replaced; redis keeps the orders in memory, always: running(orders) == 1}
     - {text: The cluster is healthy, ends: healthy}
-    - {text: "Nothing else is lost, recreated or changed", keeps: all, except: debug}
+    - {text: "Nothing else is lost, recreated or changed", keeps: all, except: [debug, etcd.yaml]}
   hints:
     - A colleague has stopped etcd by moving `etcd.yaml` to `/root`. `etcdutl snapshot status FILE -w table` shows which snapshot is the newer one.
     - "`etcdutl snapshot restore FILE --data-dir /var/lib/etcd` writes the data. etcd starts when its manifest is back in `/etc/kubernetes/manifests`."

@@ -30,7 +30,7 @@ exercise:
   goals:
     - {text: The swarm accepts changes, if: writable and role(m1) == manager}
     - {text: No container of `orders` is stopped or replaced; redis keeps the orders in memory, always: running(orders) == 2}
-    - {text: "Both services and both workers are back, as they were", keeps: all}
+    - {text: "Both services and both workers are back as they were, and no backup is lost", keeps: all}
     - {text: The swarm is healthy, ends: healthy}
   hints:
     - A new swarm from `docker swarm init` has no services, and the workers do not know it. You need the old one's `/var/lib/docker/swarm`.

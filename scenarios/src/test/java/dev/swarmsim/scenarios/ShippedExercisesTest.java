@@ -81,7 +81,7 @@ class ShippedExercisesTest {
             cp1 cd /etc/kubernetes/manifests; mv kube-apiserver.yaml kube-scheduler.yaml /tmp; sleep 60
             cp1 sed s/:2397/:2379/ /tmp/kube-apiserver.yaml > kube-apiserver.yaml
             cp1 until kubectl patch deployment shop -p '{"spec": {"replicas": 3}}'; do sleep 5; done
-            cp1 sed /bind-adress/d /tmp/kube-scheduler.yaml > kube-scheduler.yaml
+            cp1 sed s/adress/address/ /tmp/kube-scheduler.yaml > kube-scheduler.yaml
             """),
         arguments(
             "repair-k8s-dead-member",

@@ -198,6 +198,19 @@ public final class ExerciseVerdict {
             .map(CheckResult::name)
             .filter(name -> !name.startsWith(GOAL))
             .findFirst();
+    // A student who takes longer than the solution would be blamed for such a loss.
+    Optional<String> decayed =
+        other.play.stream()
+            .flatMap(idling -> idling.goals().standings().stream())
+            .filter(one ->
+                one.goal() instanceof Goal.Keeps && !one.met() && metAtStart.contains(one.goal()))
+            .map(Scorecard.Standing::values)
+            .findFirst();
+    decayed.ifPresent(loss ->
+        ledger.warn(
+            "keeps",
+            "without any command, %s; except that, unless the student must prevent it"
+                .formatted(loss)));
     String result =
         solved
             ? "it is solved"

@@ -134,6 +134,11 @@ public record RepairDamage(String description, String line) {
               "ssh <place> rm /<name>",
               "ssh <place> rm /<name>"),
           new Row(
+              Target.FILE,
+              "<subject> is overwritten",
+              "ssh <place> 'echo oops > /<name>'",
+              "ssh <place> 'echo oops > /<name>'"),
+          new Row(
               Target.MANAGER,
               "autolock is switched on or off",
               "docker swarm update --autolock=$(docker swarm unlock-key -q >/dev/null 2>&1 && echo"
@@ -221,17 +226,20 @@ public record RepairDamage(String description, String line) {
    * @param goals the judge of the exercise, which knows what the cluster had at its start
    */
   static List<RepairDamage> allFor(SimCluster cluster, StateGoals goals) {
+    List<String> exceptions =
+        cluster.setup().scenario().goals().stream()
+            .flatMap(goal -> goal.except().stream())
+            .toList();
     List<Asset> present = goals.assets();
+    // No other goal can read a file, so an exception for one is the author's last word.
     List<Asset> assets =
         present.stream()
             .filter(one ->
                 !one.kind().equals("file")
-                    || (goals.atStart().contains(one) && !hasCopy(one, present)))
+                    || (goals.atStart().contains(one)
+                        && !hasCopy(one, present)
+                        && exceptions.stream().noneMatch(one::isNamedBy)))
             .map(one -> withFewest(one, goals.atStart()))
-            .toList();
-    List<String> exceptions =
-        cluster.setup().scenario().goals().stream()
-            .flatMap(goal -> goal.except().stream())
             .toList();
     // The goals are most likely to miss a damage where they have an exception.
     List<String> excepted =

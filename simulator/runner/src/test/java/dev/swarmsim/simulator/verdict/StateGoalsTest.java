@@ -32,10 +32,11 @@ class StateGoalsTest {
   private static final String SWARM =
       """
       cluster: {managers: 1, workers: 2}
+      files: {given.txt: for all}
       steps:
         - {at: 5s, on: m1, shell: "echo x | docker secret create key -; echo y | docker config create page -"}
         - {at: 6s, on: m1, docker: "service create -d --name web --replicas 4 -p 8080:80 nginx:1.26"}
-        - {at: 7s, on: w1, shell: "docker volume create data; docker run -d --name cache redis; echo n > notes"}
+        - {at: 7s, on: w1, shell: "docker volume create data; docker run -d --name cache redis; echo mine > notes; ssh w2 'echo other > notes'"}
         - {at: 8s, on: m1, docker: node update --label-add disk=ssd w2}
         - {at: 20s, on: m1, docker: "service update -d --image nginx:1.27 web"}
       """;
@@ -171,11 +172,18 @@ class StateGoalsTest {
           docker service update -d --label-add note=x web | |
           docker swarm update --cert-expiry 1h | | settings of swarm
           docker swarm update --autolock=true | | settings of autolock
-          ssh w1 rm notes | | file w1/root/notes is missing
+          ssh w1 rm notes | | file w1:/root/notes is missing
           ssh w1 rm notes | notes |
-          ssh w1 mv notes /tmp | | file w1/root/notes is missing
+          ssh w2 rm notes | | file w2:/root/notes is missing
+          rm given.txt | |
+          for m in m1 w1 w2; do ssh $m rm given.txt; done | | given.txt is missing
+          for m in m1 w1 w2; do ssh $m rm given.txt; done | given.txt |
+          ssh w1 docker update --restart always cache | | settings of container w1/cache
+          ssh w1 docker network disconnect bridge cache | | settings of container w1/cache
+          ssh w1 mv notes /tmp | | file w1:/root/notes is missing
           scp w1:notes /srv/other; ssh w1 rm notes | |
           ssh w1 'echo more >> notes' | |
+          ssh w1 'echo done > notes' | | file w1:/root/notes was overwritten
           docker swarm update --cert-expiry 1h | settings of swarm |
           """)
   void keepsNamesWhatIsLostUnlessThatIsExcepted(String line, String except, String reason)
@@ -196,6 +204,8 @@ class StateGoalsTest {
           ssh w2 poweroff | w2 |
           kubectl create service clusterip idle --tcp 80 | | service idle has no endpoints
           kubectl create service clusterip idle --tcp 80 | service idle |
+          kubectl expose deployment web --name inner --port 80 --target-port 81 | | service inner leads to port 81
+          kubectl expose deployment web --name inner --port 81 --target-port 80 | |
           systemctl stop kube-scheduler | | kube-scheduler does not run on cp1
           """)
   void healthyNamesADefectUnlessThatIsExcepted(String line, String except, String reason)
@@ -338,6 +348,46 @@ class StateGoalsTest {
     String file = file(KUBERNETES, "{text: keeps, keeps: all, except: web}");
 
     assertReason("could mean", failed(solved(file, "true")));
+  }
+
+  @Test
+  void lossWithoutAnyCommandIsReportedToTheAuthor() throws ScenarioException {
+    String start = SWARM + "  - {at: 21s, on: w2, docker: run -d --name brief busybox sleep 300}\n";
+    String file = file(start, KEEPS, "{text: t, if: replicas(web) == 5}");
+
+    List<String> warnings =
+        ScenarioRun.run(solved(file, "docker service scale -d web=5"), RunSettings.DEFAULT)
+            .findings();
+
+    assertTrue(
+        warnings.toString().contains("without any command, container w2/brief does not run"),
+        warnings::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', may not work as before", "kube-scheduler,"})
+  void flagThatIsNotSimulatedNeedsAnException(String except, String reason)
+      throws ScenarioException {
+    String start =
+        "cluster: {orchestrator: kubernetes, static-pods: true, control-planes: 1, workers: 1}\n";
+    String file = file(start, "{text: healthy, ends: healthy, except: [%s]}".formatted(except));
+
+    assertReason(
+        reason,
+        failed(
+            solved(
+                file,
+                "sed -i /bind-address/d /etc/kubernetes/manifests/kube-scheduler.yaml; sleep 90")));
+  }
+
+  @Test
+  void autoscalerMayScaleDown() throws ScenarioException {
+    String start =
+        KUBERNETES + "  - {at: 110s, kubectl: autoscale deployment web --min 1 --max 3}\n";
+
+    assertReason(
+        null,
+        failed(solved(file(start, KEEPS), "kubectl scale deployment web --replicas 2; sleep 30")));
   }
 
   @Test

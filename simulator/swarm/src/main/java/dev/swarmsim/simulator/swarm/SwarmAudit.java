@@ -18,6 +18,7 @@ import dev.swarmsim.simulator.cluster.ClusterAudit;
 import dev.swarmsim.simulator.cluster.ClusterAudit.Defect;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.engine.Container;
+import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.host.ContainerRuntime;
 import dev.swarmsim.simulator.machine.CommandClient;
@@ -137,9 +138,14 @@ record SwarmAudit(SimWorld world, WorldFacts facts) implements ClusterAudit {
       }
     }
     for (Container container : runtime.all()) {
-      if (container.isOwn()) {
+      // One with --rm is meant to vanish.
+      if (container.own().filter(plan -> !plan.autoRemove()).isPresent()) {
+        ContainerPlan plan = container.own().orElseThrow();
         String path = name + "/" + container.name();
         assets.add(Asset.of("container", path, Aspect.IDENTITY, List.of(container.id())));
+        var settings = new ArrayList<Object>(plan.networks().keySet());
+        settings.add(plan.restart());
+        assets.add(Asset.of("container", path, Aspect.SETTINGS, settings));
         assets.add(
             Asset.of(
                 "container",

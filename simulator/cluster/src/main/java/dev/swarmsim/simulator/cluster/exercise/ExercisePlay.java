@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.Exercise;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.ArrayDeque;
@@ -30,6 +31,9 @@ public final class ExercisePlay {
   public ExercisePlay(SimStage stage, Exercise exercise) {
     this.stage = stage;
     this.exercise = exercise;
+    if (stage.scenario().goals().stream().anyMatch(Goal.Keeps.class::isInstance)) {
+      stage.commands().terminal().furnishHomes();
+    }
     this.state = new StateGoals(stage.cluster(), exercise.gone());
     this.goals = new Scorecard(stage.cluster(), stage.scenario().goals(), state::obstacleOf);
     stage.commands().terminal().restrict(new ExerciseRules(exercise, this::hidesCause));

@@ -11,27 +11,25 @@ import java.util.TreeMap;
 
 /**
  * The files that users keep on the machines, such as backups and notes, for the goal {@code keeps}.
- * A file may be edited, and moved to any place that survives a reboot.
+ * A file may be extended, and moved to any place that survives a reboot.
  */
 record HomeFiles(SimCluster cluster, List<String> gone) {
   static final String KIND = "file";
 
   private static final List<String> DIRECTORIES = List.of("/root", "/home", "/var/backups");
 
-  /** Returns each file under the name of its machine and its path, without the hidden ones. */
+  /**
+   * Returns each file under the name of its machine and its path, without hidden and empty ones.
+   */
   List<Asset> assets() {
     var assets = new ArrayList<Asset>();
     stores()
         .forEach((machine, files) -> {
           for (String directory : DIRECTORIES) {
             for (String path : files.paths(directory)) {
-              if (!path.contains("/.") && files.isFile(path)) {
-                assets.add(
-                    Asset.of(
-                        KIND,
-                        machine + path,
-                        Asset.Aspect.IDENTITY,
-                        files.text(path).stream().toList()));
+              String content = path.contains("/.") ? "" : files.text(path).orElse("");
+              if (!content.isEmpty()) {
+                assets.add(Asset.of(KIND, machine + path, Asset.Aspect.IDENTITY, List.of(content)));
               }
             }
           }
@@ -39,14 +37,13 @@ record HomeFiles(SimCluster cluster, List<String> gone) {
     return assets;
   }
 
-  /** Returns whether some machine has a file with the name or the content of an earlier one. */
-  boolean has(Asset file) {
-    String ending = file.name().substring(file.name().lastIndexOf('/'));
+  /** Returns whether some machine has the content of an earlier file, perhaps with additions. */
+  boolean hasContentOf(Asset file) {
+    String content = (String) file.values().getFirst();
     for (FileStore files : stores().values()) {
       for (String path : files.paths("/")) {
         if (!UnixPaths.isIn(path, "/tmp")
-            && (path.endsWith(ending)
-                || files.text(path).filter(file.values()::contains).isPresent())) {
+            && files.text(path).filter(text -> text.startsWith(content)).isPresent()) {
           return true;
         }
       }

@@ -114,8 +114,13 @@ public final class StateGoals {
     assets().forEach(asset -> present.put(keyOf(asset), asset));
     for (Asset asset : demanded) {
       Asset later = present.get(keyOf(asset));
-      if (asset.kind().equals(HomeFiles.KIND) && (later != null || files.has(asset))) {
-        continue;
+      if (asset.kind().equals(HomeFiles.KIND) && !asset.equals(later)) {
+        if (files.hasContentOf(asset)) {
+          continue;
+        }
+        String place = asset.name().replaceFirst("/", ":/");
+        return Optional.of(
+            "the file %s %s".formatted(place, later == null ? "is missing" : "was overwritten"));
       }
       Optional<String> loss =
           later == null ? Optional.of(asset.subject() + " is missing") : asset.lossIn(later);
@@ -213,8 +218,9 @@ public final class StateGoals {
         .or(() ->
             known.stream()
                 .filter(asset -> asset.isNamedBy(lastWord))
-                .map(Asset::subject)
-                .findFirst())
+                .map(asset -> (exception.contains(" of ") ? "settings of " : "") + asset.subject())
+                .distinct()
+                .reduce((one, other) -> one + " or " + other))
         .map("; did you mean: "::concat)
         .orElse("");
   }

@@ -270,6 +270,13 @@ public final class ClusterTerminal implements ShellClient {
     }
   }
 
+  /** Gives every machine the scenario's files now, and not at its first use. */
+  public void furnishHomes() {
+    if (!files.inline().isEmpty()) {
+      context.cluster().view().names().forEach(name -> files(name).furnishHome());
+    }
+  }
+
   /** Sets the rules for all further lines. */
   public void restrict(TerminalRules given) {
     rules = given;

@@ -175,16 +175,21 @@ final class MachineFiles implements FileStore {
     elsewhere.put(path, why);
   }
 
+  /** Writes the scenario's files into the home directory, unless this disk has got them before. */
+  void furnishHome() {
+    if (furnished != host.generation()) {
+      furnished = host.generation();
+      furnish(host.store());
+    }
+  }
+
   /** Returns the store that has a path, or throws if that is not simulated. */
   private FileStore store(String path, boolean writes) {
     if (!cluster.infrastructure().machine(machine).powered()) {
       throw new IllegalArgumentException(isOff(machine));
     }
     FileStore files = host.store();
-    if (furnished != host.generation()) {
-      furnished = host.generation();
-      furnish(files);
-    }
+    furnishHome();
     if (state.filter(own -> own.contains(path)).isPresent()) {
       return state.get();
     }

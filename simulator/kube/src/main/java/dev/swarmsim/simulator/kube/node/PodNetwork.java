@@ -264,6 +264,11 @@ public final class PodNetwork {
         .isPresent();
   }
 
+  /** Returns whether a pod refuses connections to a port, even those that its policies allow. */
+  public boolean refuses(String address, int port) {
+    return pod(address).filter(pod -> toPod(pod, port) instanceof Route.Closed).isPresent();
+  }
+
   /** Returns the machine that has an address of a pod or a node. */
   Optional<PodHost> hostOf(String address) {
     return machine(address).or(() -> pod(address).map(PodHost.Sandbox::host));

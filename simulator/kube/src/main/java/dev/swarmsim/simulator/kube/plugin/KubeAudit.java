@@ -50,7 +50,8 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
         if (kind != ApiKind.NODE
             && (kind == ApiKind.STORAGE_CLASS || UserWrites.isOfUser(kind, object))
             && !object.isDeleting()
-            && !Pods.isMirror(object)) {
+            && !Pods.isMirror(object)
+            && !object.has("spec.ttlSecondsAfterFinished")) {
           addObject(object, assets);
         }
       }
@@ -63,18 +64,26 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
     return object.namespace().matches("|default") ? object.name() : object.key();
   }
 
-  private static void addObject(Tree object, List<Asset> assets) {
+  private void addObject(Tree object, List<Asset> assets) {
     String kind = object.text("kind").toLowerCase(Locale.ROOT);
     String name = nameOf(object);
     assets.add(Asset.of(kind, name, Aspect.IDENTITY, List.of(object.uid())));
     if (kind.equals("service")) {
       assets.add(Asset.of(kind, name, Aspect.PORTS, object.trees("spec.ports")));
     }
-    if (object.has("spec.replicas")) {
+    if (object.has("spec.replicas") && !isAutoscaled(object)) {
       assets.add(Asset.of(kind, name, Aspect.REPLICAS, object.count("spec.replicas")));
     }
     assets.add(Asset.of(kind, name, Aspect.SETTINGS, settings(object)));
     assets.add(Asset.of(kind, name, Aspect.LABELS, labels(object)));
+  }
+
+  private boolean isAutoscaled(Tree workload) {
+    return cluster.objects().in(ApiKind.AUTOSCALER, workload.namespace()).stream()
+        .map(one -> one.tree("spec.scaleTargetRef"))
+        .anyMatch(target ->
+            target.text("name").equals(workload.name())
+                && target.text("kind").equals(workload.text("kind")));
   }
 
   private static List<String> labels(Tree object) {
@@ -147,12 +156,11 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
       defects.add(new Defect("control-planes", "etcd has a member that does not vote"));
     }
     cluster.objects().all(ApiKind.POD).forEach(pod -> defectOfPod(pod).ifPresent(defects::add));
-    cluster.objects().all(ApiKind.SERVICE).stream()
-        .filter(service -> service.has("spec.selector") && !hasEndpoint(service))
-        .forEach(service ->
-            defects.add(
-                new Defect(
-                    nameOf(service), "service %s has no endpoints".formatted(nameOf(service)))));
+    for (Tree service : cluster.objects().all(ApiKind.SERVICE)) {
+      String name = nameOf(service);
+      defectOfService(service)
+          .ifPresent(text -> defects.add(new Defect(name, "service %s %s".formatted(name, text))));
+    }
     return defects;
   }
 
@@ -239,10 +247,28 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
             "pod %s is not ready".formatted(nameOf(pod))));
   }
 
-  private boolean hasEndpoint(Tree service) {
-    return cluster.objects().ownedBy(ApiKind.ENDPOINT_SLICE, service.uid()).stream()
-        .flatMap(slice -> slice.trees("endpoints").stream())
-        .anyMatch(endpoint -> !endpoint.isOff("conditions.ready"));
+  /** Nothing says which pods should reach a service, so network policies do not count here. */
+  private Optional<String> defectOfService(Tree service) {
+    boolean hasEndpoint = false;
+    for (Tree slice : cluster.objects().ownedBy(ApiKind.ENDPOINT_SLICE, service.uid())) {
+      for (Tree endpoint : slice.trees("endpoints")) {
+        if (endpoint.isOff("conditions.ready")) {
+          continue;
+        }
+        hasEndpoint = true;
+        for (Tree port : slice.trees("ports")) {
+          if (port.text("protocol", "TCP").equals("TCP")
+              && endpoint.texts("addresses").stream()
+                  .anyMatch(address -> cluster.network().refuses(address, port.count("port")))) {
+            return Optional.of(
+                "leads to port %s, on which its pod does not listen".formatted(port.count("port")));
+          }
+        }
+      }
+    }
+    return hasEndpoint || !service.has("spec.selector")
+        ? Optional.empty()
+        : Optional.of("has no endpoints");
   }
 
   @Override
