@@ -314,6 +314,8 @@ test("the manual has the site's theme, a list of pages, contents and neighbours"
   await assertAccessible();
   await picture("manual");
 
+  // In a narrow window, such as WebKit's, the contents begin closed.
+  if (await run(() => document.querySelector("#manual-contents details:not([open])") !== null)) await click("#manual-contents summary");
   await click("#manual-contents a", "Repair etcd");
   await find("h2:target", "Repair etcd");
   await click('[rel="next"]');
