@@ -15,7 +15,7 @@ exercise:
     - {text: No dead machine counts as a manager, if: up(managers) == managers}
     - {text: The swarm never loses its quorum, always: reachable(managers) >= quorum(managers)}
     - {text: The swarm is healthy, ends: healthy}
-    - {text: "Nothing is lost, recreated or changed", keeps: all}
+    - {text: "Nothing is lost, recreated or changed", keeps: all, except: availability of m1}
   gone: [m4, m5]
   hints:
     - "`docker node ls` shows who counts as a manager. How many of five are a quorum, and how many run?"

@@ -64,7 +64,8 @@ public record Asset(String kind, String name, Aspect aspect, List<?> values, int
     String prefix = Prose.word(aspect) + " of ";
     String given = text.startsWith(prefix) ? text.substring(prefix.length()) : text;
     String whole = name.toLowerCase(Locale.ROOT);
-    return Stream.of(whole, whole.substring(whole.lastIndexOf('/') + 1))
+    String inDefault = "default/" + whole;
+    return Stream.of(whole, inDefault, whole.substring(whole.lastIndexOf('/') + 1))
         .anyMatch(own -> List.of(own, kind + " " + own, kind + "/" + own).contains(given));
   }
 

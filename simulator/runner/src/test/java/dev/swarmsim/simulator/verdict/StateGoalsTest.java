@@ -60,7 +60,7 @@ class StateGoalsTest {
           file(
               KUBERNETES,
               HEALTHY,
-              "{text: keeps, keeps: all, except: settings of deployment web}",
+              "{text: keeps, keeps: all, except: settings of deployment default/web}",
               "{text: reads, kubectl: \"get deployment web -o jsonpath='[{..image}]'\", shows:"
                   + " '[nginx:1.26]'}"),
           "cordon",
@@ -182,7 +182,7 @@ class StateGoalsTest {
           ssh w1 docker network disconnect bridge cache | | settings of container w1/cache
           ssh w1 mv notes /tmp | | file w1:/root/notes is missing
           scp w1:notes /srv/other; ssh w1 rm notes | |
-          ssh w1 'echo more >> notes' | |
+          ssh w1 'echo more >> notes; sed -i 1ititle notes' | |
           ssh w1 'echo done > notes' | | file w1:/root/notes was overwritten
           docker swarm update --cert-expiry 1h | settings of swarm |
           """)

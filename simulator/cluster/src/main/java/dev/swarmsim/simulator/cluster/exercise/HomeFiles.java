@@ -43,7 +43,7 @@ record HomeFiles(SimCluster cluster, List<String> gone) {
     for (FileStore files : stores().values()) {
       for (String path : files.paths("/")) {
         if (!UnixPaths.isIn(path, "/tmp")
-            && files.text(path).filter(text -> text.startsWith(content)).isPresent()) {
+            && files.text(path).filter(text -> text.contains(content)).isPresent()) {
           return true;
         }
       }
