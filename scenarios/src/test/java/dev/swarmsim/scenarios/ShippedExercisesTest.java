@@ -264,7 +264,6 @@ class ShippedExercisesTest {
   }
 
   @Tag("slow")
-  @Tag("every-sample")
   @ParameterizedTest(name = "{0}")
   @MethodSource("dev.swarmsim.simulator.lesson.Course#exercises")
   void noDamageCountsAsSolved(String name) {
