@@ -37,6 +37,8 @@ public record RepairDamage(String description, String line) {
   private enum Target {
     OBJECT,
     WORKLOAD,
+    /** A workload whose number of replicas a user has set. */
+    SCALED,
     PORTS,
     BUDGET,
     CONTAINER,
@@ -84,7 +86,7 @@ public record RepairDamage(String description, String line) {
                   + ") && docker service rm <name> && docker service create -d --name <name> $a",
               ""),
           new Row(
-              Target.WORKLOAD,
+              Target.SCALED,
               "<subject> is scaled down to <fewer>",
               UPDATE + "--replicas <fewer> <name>",
               "kubectl scale <object> --replicas <fewer>"),
@@ -300,7 +302,8 @@ public record RepairDamage(String description, String line) {
                   !one.kind().matches("|node|volume|container|file")
                       && !one.subject().matches("network (ingress|bridge|host)"))
               .toList();
-      case WORKLOAD -> with(Aspect.REPLICAS, assets).filter(one -> one.count() > 0).toList();
+      case WORKLOAD -> with(Aspect.REPLICAS, assets).toList();
+      case SCALED -> with(Aspect.REPLICAS, assets).filter(one -> one.count() > 0).toList();
       case PORTS -> with(Aspect.PORTS, assets).filter(one -> !one.values().isEmpty()).toList();
       case BUDGET ->
           with(Aspect.IDENTITY, assets)

@@ -427,6 +427,31 @@ class StateGoalsTest {
         attack.descriptions(ExerciseAttack.Result.NOTICED).contains("deployment web is deleted"));
   }
 
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          docker service create -d --name agent --mode global nginx | service agent
+          kubectl create deployment agent --image nginx; kubectl autoscale deployment agent --max 2 | deployment agent
+          """)
+  void attackChangesAWorkloadWithoutAFixedNumberOfReplicas(String line, String subject)
+      throws ScenarioException {
+    String start =
+        (line.startsWith("docker") ? SWARM : KUBERNETES)
+            + "  - {at: 21s, on: m1, shell: \"%s\"}\n".formatted(line);
+    String file =
+        file(
+            start, HEALTHY, "{text: keeps, keeps: all, except: settings of %s}".formatted(subject));
+
+    ExerciseAttack attack = ExerciseAttack.of(solved(file, "true"));
+
+    assertTrue(
+        attack.descriptions(ExerciseAttack.Result.MISSED).contains(subject + " runs another image"),
+        attack.warnings()::toString);
+  }
+
   @Test
   void solutionThatDoesNotLastIsNotCreditedWithNoticing() throws ScenarioException {
     String brief = file(SWARM, "{text: brief, if: time > 3m and time < 5m}");

@@ -71,8 +71,10 @@ record KubeAudit(KubeSoftware cluster) implements ClusterAudit {
     if (kind.equals("service")) {
       assets.add(Asset.of(kind, name, Aspect.PORTS, object.trees("spec.ports")));
     }
-    if (object.has("spec.replicas") && !isAutoscaled(object)) {
-      assets.add(Asset.of(kind, name, Aspect.REPLICAS, object.count("spec.replicas")));
+    if (object.has("spec.replicas") || kind.equals("daemonset")) {
+      // Where the cluster chooses the number, none is demanded.
+      int replicas = isAutoscaled(object) ? 0 : object.count("spec.replicas");
+      assets.add(Asset.of(kind, name, Aspect.REPLICAS, replicas));
     }
     assets.add(Asset.of(kind, name, Aspect.SETTINGS, settings(object)));
     assets.add(Asset.of(kind, name, Aspect.LABELS, labels(object)));
