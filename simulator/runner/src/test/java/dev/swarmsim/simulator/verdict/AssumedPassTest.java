@@ -87,6 +87,9 @@ class AssumedPassTest {
           kubernetes | kubectl: apply -f https://example.com/a.yaml, exit: 1                                        | UNDECIDED
           swarm      | docker: run alpine cat /tmp/none, refused: No such file            | HELD
           swarm      | shell: docker run alpine uname, exit: 125                          | HELD
+          swarm      | docker: run alpine uname, refused: not simulated                   | HELD
+          swarm      | shell: docker run alpine uname, exit: 125, lacks: Linux            | UNDECIDED
+          swarm      | docker: run alpine uname, refused: not simulated, lacks: Linux     | UNDECIDED
           """)
   void errorThatComesFromAGapProvesNothing(
       String orchestrator, String step, CheckResult.Outcome outcome) throws ScenarioException {

@@ -280,6 +280,18 @@ class RunVerdictTest {
           swarm      ; shell: docker service ls | grep wbe || true, lacks: web     ; undecided
           swarm      ; docker: ps, on: w1, lacks: Exited                           ; undecided
           swarm      ; docker: ps -a, on: w1, lacks: Exited                        ; passed
+          swarm      ; docker: ps --format json, on: w1, lacks: exited             ; undecided
+          swarm      ; docker: ps -a --format json, on: w1, lacks: exited          ; passed
+          swarm      ; docker: run alpine true}, {at: 40s, docker: ps -a, lacks: exited ; undecided
+          swarm      ; docker: run --name once alpine true}, {at: 40s, docker: inspect once, lacks: running ; passed
+          kubernetes ; kubectl: get pods, lacks: running                           ; undecided
+          kubernetes ; kubectl: cordon w1}, {at: 40s, kubectl: get nodes, lacks: scheduling disabled ; undecided
+          kubernetes ; kubectl: get nodes, lacks: NotReady                         ; passed
+          swarm      ; docker: node ls, lacks: active                              ; undecided
+          swarm      ; docker: service ps web, lacks: Error                        ; passed
+          swarm      ; docker: 'node inspect w1 --format "{{.Status.State}}"', lacks: Ready ; undecided
+          swarm      ; docker: ps, on: w1, lacks: Created                          ; undecided
+          swarm      ; docker: ps, on: w1, lacks: running                          ; undecided
           swarm      ; docker: service logs web, lacks: ERROR                      ; undecided
           swarm      ; docker: service ls -q, as: ID}, {at: 40s, docker: service ls, lacks: $ID ; undecided
           swarm      ; docker: service create -d --name shop_db redis}, {at: 40s, docker: service ls, lacks: shpo_db ; undecided

@@ -76,7 +76,10 @@ final class GapRules {
     boolean quotesIt =
         Stream.concat(step.refused().stream(), step.shows().stream())
             .anyMatch(text -> text.strip().indexOf(' ') > 0 && CommandSteps.contains(shown, text));
-    return quotesIt || exit == ShellLine.NOT_SIMULATED || (step.isShell() && exit == NOT_FOUND)
+    boolean expectsIt =
+        quotesIt || exit == ShellLine.NOT_SIMULATED || (step.isShell() && exit == NOT_FOUND);
+    // An expected gap still hides what the real command would have printed.
+    return expectsIt && step.lacks().isEmpty()
         ? Optional.empty()
         : Optional.of(
             "the real command may do otherwise, since this one needs what is not simulated: "

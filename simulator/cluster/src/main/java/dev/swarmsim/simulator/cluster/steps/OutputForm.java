@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -37,6 +38,18 @@ final class OutputForm {
   private static final List<String> STATES =
       List.of("Running", "Pending", "Terminating", "Completed", "CrashLoopBackOff", "Shutdown");
 
+  /** A word for the state of a container, task, node, pod or volume, in any case. */
+  private static final Pattern STATE =
+      Pattern.compile(
+          "(?i)(?<![\\w-])(up|running|paused|restarting|exited|created|dead|(un)?healthy|starting"
+              + "|pending|preparing|completed?|failed|rejected|shutdown|orphaned"
+              + "|(not ?)?ready|down|unknown|active|pause|drain|leader|(un)?reachable"
+              + "|scheduling ?disabled|terminating|succeeded|evicted|error|oomkilled"
+              + "|containercreating|\\w+backoff|errimagepull|bound|released|lost)(?![\\w-])");
+
+  /** The texts that name a container which does not run. */
+  private static final String STOPPED = "(?i)(.* )?(exit(ed)?|created|dead)( .*)?";
+
   /** A form of a command, the texts that it cannot print, and the remedy. */
   private record Gap(Pattern command, Pattern texts, String remedy) {
     Gap(String command, String texts, String remedy) {
@@ -55,17 +68,19 @@ final class OutputForm {
           new Gap(
               "^(shell )?docker (container )?(ps|ls)"
                   + "(?![^|]*( -\\w*[anl]|--all|--la|status=)|.*docker)",
-              "Exited.*",
+              STOPPED,
               "it lists only running containers; add -a"),
+          new Gap(
+              "^(shell )?docker (container )?(ps|ls)(?!.*(--format|docker))",
+              "(?i)running",
+              "its table calls that state \"Up\""),
           new Gap(
               "^shell (docker (\\w+ )?(ls|ps|services)|kubectl get) [^;&>\\n]*(?<!2)>>? *[^\\s&;]+("
                   + " 2>\\S+)?$",
               ".*",
               "it writes the list to a file; remove the >"),
           new Gap(
-              "docker (?!.*status=exited).*status=running",
-              "Exited.*",
-              "it filters that state out"),
+              "docker (?!.*status=exited).*status=running", STOPPED, "it filters that state out"),
           new Gap(
               "kubectl get pvc(?!\\S)(?!.*kubectl)", "Released", "only a volume has that state"),
           new Gap(
@@ -120,7 +135,7 @@ final class OutputForm {
               .filter(gap -> gap.command.matcher(line).find() && gap.texts.matcher(text).matches())
               .findFirst()
               .map(Gap::remedy);
-      reason = reason.or(() -> mistypedState(line));
+      reason = reason.or(() -> mistypedState(line)).or(() -> stateSpelledOtherwise(text, printed));
       if (VARIABLE.matcher(text).results().anyMatch(one -> variables.contains(one.group(1)))) {
         reason = Optional.of("only a command replaces a variable; use grep in a shell step");
       } else if (omitsNodes && nodes.contains(text)) {
@@ -145,6 +160,25 @@ final class OutputForm {
                 .stream())
         .findFirst()
         .map("grep looks for no state that exists; did you mean: "::concat);
+  }
+
+  /**
+   * Finds a state that the output has in another case, or without its spaces. Neither a key, such
+   * as "Running" in JSON, nor a heading, such as READY, says that something is in that state.
+   */
+  private static Optional<String> stateSpelledOtherwise(String text, String printed) {
+    if (!STATE.matcher(text).find()) {
+      return Optional.empty();
+    }
+    String words = Pattern.quote(text.strip()).replace(" ", "\\E ?\\Q");
+    return Pattern.compile("(?i)(?<![\\w-])" + words + "(?![\\w-]|\"?:)")
+        .matcher(printed)
+        .results()
+        .map(MatchResult::group)
+        .filter(found -> found.chars().anyMatch(Character::isLowerCase))
+        .filter(found -> !found.equals(text.strip()))
+        .findFirst()
+        .map("it spells that \"%s\""::formatted);
   }
 
   static boolean endsWithGrep(Action.Command step) {
