@@ -285,6 +285,9 @@ class RunVerdictTest {
           swarm      ; docker: run alpine true}, {at: 40s, docker: ps -a, lacks: exited ; undecided
           swarm      ; docker: run --name once alpine true}, {at: 40s, docker: inspect once, lacks: running ; passed
           kubernetes ; kubectl: get pods, lacks: running                           ; undecided
+          kubernetes ; kubectl: get events, lacks: normal                          ; undecided
+          kubernetes ; kubectl: describe deployment web, lacks: Unavailable        ; passed
+          kubernetes ; kubectl: run once --image busybox --restart Never -- true}, {at: 60s, kubectl: get pod once -o yaml, lacks: Terminated ; undecided
           kubernetes ; kubectl: cordon w1}, {at: 40s, kubectl: get nodes, lacks: scheduling disabled ; undecided
           kubernetes ; kubectl: get nodes, lacks: NotReady                         ; passed
           swarm      ; docker: node ls, lacks: active                              ; undecided

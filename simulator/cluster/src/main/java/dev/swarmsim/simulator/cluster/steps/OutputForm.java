@@ -38,14 +38,12 @@ final class OutputForm {
   private static final List<String> STATES =
       List.of("Running", "Pending", "Terminating", "Completed", "CrashLoopBackOff", "Shutdown");
 
-  /** A word for the state of a container, task, node, pod or volume, in any case. */
-  private static final Pattern STATE =
-      Pattern.compile(
-          "(?i)(?<![\\w-])(up|running|paused|restarting|exited|created|dead|(un)?healthy|starting"
-              + "|pending|preparing|completed?|failed|rejected|shutdown|orphaned"
-              + "|(not ?)?ready|down|unknown|active|pause|drain|leader|(un)?reachable"
-              + "|scheduling ?disabled|terminating|succeeded|evicted|error|oomkilled"
-              + "|containercreating|\\w+backoff|errimagepull|bound|released|lost)(?![\\w-])");
+  /** What follows a key of JSON or YAML that has a plain value, as in {@code "Running": false}. */
+  private static final String PLAIN_VALUE = "(\": *+|: ++)[^{]";
+
+  /** Commands that print sentences, such as "0 unavailable", beside their columns. */
+  private static final Pattern PRINTS_SENTENCES =
+      Pattern.compile("kubectl .*\\b(describe|events?)\\b");
 
   /** The texts that name a container which does not run. */
   private static final String STOPPED = "(?i)(.* )?(exit(ed)?|created|dead)( .*)?";
@@ -135,7 +133,7 @@ final class OutputForm {
               .filter(gap -> gap.command.matcher(line).find() && gap.texts.matcher(text).matches())
               .findFirst()
               .map(Gap::remedy);
-      reason = reason.or(() -> mistypedState(line)).or(() -> stateSpelledOtherwise(text, printed));
+      reason = reason.or(() -> mistypedState(line)).or(() -> spelledOtherwise(line, text, printed));
       if (VARIABLE.matcher(text).results().anyMatch(one -> variables.contains(one.group(1)))) {
         reason = Optional.of("only a command replaces a variable; use grep in a shell step");
       } else if (omitsNodes && nodes.contains(text)) {
@@ -163,19 +161,18 @@ final class OutputForm {
   }
 
   /**
-   * Finds a state that the output has in another case, or without its spaces. Neither a key, such
-   * as "Running" in JSON, nor a heading, such as READY, says that something is in that state.
+   * Finds a text that the output has in another case, or without its spaces. It skips what names no
+   * state: a heading such as READY, a key with a plain value, and a word inside a sentence.
    */
-  private static Optional<String> stateSpelledOtherwise(String text, String printed) {
-    if (!STATE.matcher(text).find()) {
-      return Optional.empty();
-    }
-    String words = Pattern.quote(text.strip()).replace(" ", "\\E ?\\Q");
-    return Pattern.compile("(?i)(?<![\\w-])" + words + "(?![\\w-]|\"?:)")
-        .matcher(printed)
-        .results()
+  private static Optional<String> spelledOtherwise(String command, String text, String printed) {
+    String words = Pattern.quote(text).replace(" ", "\\E ?\\Q");
+    String start = PRINTS_SENTENCES.matcher(command).find() ? "(?<![\\w-]|\\S )" : "(?<![\\w-])";
+    var spelling = Pattern.compile("(?i)" + start + words + "(?![\\w-]|" + PLAIN_VALUE + ")");
+    return printed
+        .lines()
+        .filter(line -> line.chars().anyMatch(Character::isLowerCase))
+        .flatMap(line -> spelling.matcher(line).results())
         .map(MatchResult::group)
-        .filter(found -> found.chars().anyMatch(Character::isLowerCase))
         .filter(found -> !found.equals(text.strip()))
         .findFirst()
         .map("it spells that \"%s\""::formatted);
