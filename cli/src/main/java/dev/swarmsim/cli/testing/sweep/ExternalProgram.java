@@ -52,7 +52,8 @@ final class ExternalProgram implements Program {
     try {
       Path run = cluster.directory().getParent().toRealPath();
       Path copy = directory.of(run);
-      UnaryOperator<String> redirect = text -> directory.redirect(text, run);
+      TrialHome home = environment.home(cluster);
+      UnaryOperator<String> redirect = text -> directory.redirect(home.redirect(text), run);
       Map<String, String> variables = environment.prepare(cluster, copy, redirect);
       WrapperScripts.install(run, variables);
       GitRemotes.install(run, variables);

@@ -30,7 +30,7 @@ final class ProgramEnvironment {
    */
   private static final Pattern TO_A_CLUSTER =
       Pattern.compile(
-          "(KUBERNETES_|KUBE_|HELM_KUBE|K8S_AUTH_|BUILDX_).*|DOCKER_(CONTEXT|CERT_PATH|TLS.*)|(CONTAINER|BUILDKIT)_HOST");
+          "(KUBERNETES_|KUBE_|HELM_KUBE|HELM_DRIVER_SQL_|K8S_AUTH_|BUILDX_).*|DOCKER_(CONTEXT|CERT_PATH|TLS.*)|(CONTAINER|BUILDKIT)_HOST");
 
   /** A reference in an argument, in the syntax that Kubernetes has for a container's arguments. */
   private static final Pattern REFERENCE =
@@ -88,15 +88,17 @@ final class ProgramEnvironment {
   Map<String, String> prepare(
       Program.Address cluster, Path workingDirectory, UnaryOperator<String> redirect)
       throws IOException {
+    TrialHome home = home(cluster);
     var variables = new TreeMap<>(user);
     variables.keySet().removeAll(removed);
     variables.replaceAll((name, value) -> redirect.apply(value));
     variables.putAll(replacements(cluster, workingDirectory));
+    home.addToolVariables(variables);
     Path run = cluster.directory();
     boolean firstStart = !ports.containsKey(run);
     if (firstStart) {
       ports.put(run, allocatePorts(run));
-      DockerPlugins.configure(Path.of(variables.get("DOCKER_CONFIG")), user);
+      home.create();
     }
     variables.putAll(ports.get(run));
     if (cluster.kubeconfig().isEmpty()) {
@@ -105,7 +107,13 @@ final class ProgramEnvironment {
           Path.of(variables.get("KUBECONFIG")),
           new TreeMap<>(Map.of("none", "http://127.0.0.1:0")));
     }
+    home.leadTo(Path.of(variables.get("KUBECONFIG")), variables.get("DOCKER_HOST"));
     return variables;
+  }
+
+  /** Returns the home directory of a run. */
+  TrialHome home(Program.Address cluster) {
+    return new TrialHome(user, cluster.directory());
   }
 
   private Map<String, String> allocatePorts(Path run) throws IOException {
@@ -131,7 +139,7 @@ final class ProgramEnvironment {
     variables.put("KUBECACHEDIR", run.resolve("kubectl").toString());
     variables.put(
         "DOCKER_HOST", cluster.dockerHost().orElse("unix:///nonexistent/no-docker-in-this-sweep"));
-    variables.put("DOCKER_CONFIG", run.resolve("docker").toString());
+    variables.putAll(home(cluster).variables());
     variables.put("PWD", workingDirectory.toString());
     variables.put(MARK, UUID.randomUUID().toString());
     for (String name : List.of("TMPDIR", "TEMP", "TMP")) {

@@ -3,7 +3,7 @@
  * in the server's package {@code sweep}.
  *
  * <p>Start at {@code ExternalProgram}, which starts a {@code ProcessTree}. {@code
- * ProgramEnvironment} provides its variables, with {@code FreePorts} and {@code DockerPlugins}.
+ * ProgramEnvironment} provides its variables, with {@code FreePorts} and a {@code TrialHome}.
  * {@code WorkingDirectory} provides its files. None of this is a sandbox.
  *
  * <p>A sweep cannot know which files a program uses, so it guesses what to copy. These are all the

@@ -117,7 +117,11 @@ class ProgramEnvironmentTest {
     Path file = Path.of(start(keeping()).get("DOCKER_CONFIG"), "config.json");
 
     assertEquals(
-        Map.of("cliPluginsExtraDirs", List.of("/extra", original + "/cli-plugins")),
+        Map.of(
+            "cliPluginsExtraDirs",
+            List.of("/extra", original + "/cli-plugins"),
+            "currentContext",
+            "swarmsim"),
         Json.parse(Files.readString(file)));
   }
 }

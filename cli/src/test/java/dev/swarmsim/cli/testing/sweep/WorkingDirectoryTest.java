@@ -351,7 +351,7 @@ class WorkingDirectoryTest {
     command = List.of("./deploy", "--state=" + home + "/state");
     open("shop", "--share", "../ops");
 
-    trial("sh deploy; touch $HOME/state ../ops/new");
+    trial("sh deploy; touch $MARKS/../state ../ops/new");
 
     assertNote("failure: %1$s/done, %1$s/ops/new, %1$s/state, %1$s/var/a".formatted(home));
   }
