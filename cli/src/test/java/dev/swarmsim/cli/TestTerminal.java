@@ -3,8 +3,10 @@ package dev.swarmsim.cli;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.text.LineFeedWriter;
+import dev.swarmsim.simulator.imported.HashKeys;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -18,6 +20,12 @@ public final class TestTerminal {
   public static final String ONE = SCENARIOS + "/one.yaml";
   public static final String MISTAKEN =
       "src/test/resources/dev/swarmsim/cli/mistaken/mistaken.yaml";
+
+  static {
+    // An import must not store its key in the home directory of whoever runs the tests.
+    System.setProperty(
+        HashKeys.PROPERTY, Path.of("target", "hash-keys").toAbsolutePath().toString());
+  }
 
   private final Simulator simulator;
   private final SortedMap<String, String> environment = new TreeMap<>();

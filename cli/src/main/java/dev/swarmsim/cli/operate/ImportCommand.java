@@ -87,8 +87,7 @@ public final class ImportCommand extends CliCommand {
   @Option(
       names = "--forget-key",
       description =
-          "Discard the hash key, so that guesses cannot be tested. A plan then shows hidden values"
-              + " as changed.")
+          "Do not store the hash key on this machine. A plan then shows hidden values as changed.")
   private boolean forgetKey;
 
   @Option(
@@ -218,7 +217,7 @@ public final class ImportCommand extends CliCommand {
     }
     ImportedCluster.Parser parser = Orchestrators.parser().swarmFiles();
     var lines = new ArrayList<String>();
-    boolean keyed = false;
+
     OutageScenario.Written scenario;
     if (imported) {
       Path cluster = absolute(saved.getFirst());
@@ -231,7 +230,7 @@ public final class ImportCommand extends CliCommand {
     } else {
       Importer.Result cluster = savedCluster(outage);
       lines.addAll(cluster.report());
-      keyed = cluster.keyed();
+
       scenario =
           outage.write(parser.parse(cluster.text()), Optional.empty(), context.interrupted());
     }
@@ -239,7 +238,7 @@ public final class ImportCommand extends CliCommand {
     write(file, scenario.text());
     report(
         file,
-        new Importer.Result(scenario.text(), lines, keyed, "run"),
+        new Importer.Result(scenario.text(), lines, "run"),
         isStandardOutput(file) ? this::printError : this::print);
   }
 
@@ -323,9 +322,6 @@ public final class ImportCommand extends CliCommand {
     result.report().forEach(line -> lines.accept(line.replace("\n", "\\n")));
     if (withValues) {
       lines.accept("warning: the file contains environment values, commands and config data");
-    } else if (result.keyed()) {
-      lines.accept(
-          "note: the file allows guessing weak passwords; use --forget-key for one that you share");
     }
     if (!isStandardOutput(file)) {
       lines.accept(

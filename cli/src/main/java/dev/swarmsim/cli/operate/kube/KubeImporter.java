@@ -103,8 +103,7 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
     }
     ClusterCapture hidden = request.withValues() ? read : PrivateValues.hide(read, key);
     ClusterFile file =
-        ClusterFile.of(
-            (request.forgetKey() ? hidden.withoutKey() : hidden).withDown(request.down()));
+        ClusterFile.of((request.keep(key) ? hidden : hidden.withoutKey()).withDown(request.down()));
     if (file.text().getBytes(StandardCharsets.UTF_8).length > FileLimit.CLUSTER.maxBytes()) {
       throw new ImportException(
           "the cluster is too large for a file of 512 MiB (%s); import the saved output of fewer namespaces"
@@ -124,9 +123,7 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
           "the role with which plan can compare these custom resources: "
               + CustomResources.roleCommand(forbidden.keySet()));
     }
-    boolean keyed =
-        file.capture().hidden().canCompare() || file.capture().custom().key().canCompare();
-    return new Result(file.text(), report, keyed, "check");
+    return new Result(file.text(), report, "check");
   }
 
   private static ClusterCapture saved(SavedInput input, HiddenValues key, Runnable progress) {

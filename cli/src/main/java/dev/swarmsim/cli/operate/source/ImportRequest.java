@@ -2,6 +2,7 @@ package dev.swarmsim.cli.operate.source;
 
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.simulator.imported.HashKeys;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.scenario.FileLimit;
@@ -37,6 +38,22 @@ public record ImportRequest(
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
     return new HiddenValues(HexFormat.of().formatHex(key));
+  }
+
+  /** Stores the key of the new file, and returns false if the file must do without it. */
+  public boolean keep(HiddenValues key) {
+    if (forgetKey) {
+      return false;
+    }
+    try {
+      HashKeys.store(key);
+      return true;
+    } catch (IOException unwritable) {
+      warnings.accept(
+          "warning: cannot store the hash key in \"%s\": %s; set SWARMSIM_KEYS to another directory"
+              .formatted(HashKeys.directory(), IoErrorText.of(unwritable)));
+      return false;
+    }
   }
 
   /** Reads the file of an earlier import. */

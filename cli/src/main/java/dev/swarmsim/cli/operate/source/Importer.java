@@ -10,10 +10,9 @@ public interface Importer {
    * A file that was made.
    *
    * @param report the lines that say what was read, left out and assumed
-   * @param keyed whether it has a hash key
    * @param next the command to suggest for it
    */
-  record Result(String text, List<String> report, boolean keyed, String next) {}
+  record Result(String text, List<String> report, String next) {}
 
   /** Returns the name of the orchestrator, as in its profile. */
   String orchestrator();

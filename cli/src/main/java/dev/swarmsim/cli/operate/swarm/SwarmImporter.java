@@ -10,6 +10,7 @@ import dev.swarmsim.cli.operate.source.SavedFile;
 import dev.swarmsim.cli.operate.source.SavedInput;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.ImportSummary;
 import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
@@ -74,8 +75,7 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
     var report = new ArrayList<>(file.notes());
     report.addFirst("read " + ImportSummary.of(file));
     report.add("assumed: a local network, images pull in seconds, bind mount sources exist");
-    return new Result(
-        file.text(), report, file.hidden().canCompare(), file.hasQuorum() ? "check" : "recover");
+    return new Result(file.text(), report, file.hasQuorum() ? "check" : "recover");
   }
 
   private static SwarmCapture saved(ImportRequest request) {
@@ -116,7 +116,10 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
 
   private static SwarmFile hide(SwarmCapture capture, ImportRequest request) {
     if (request.withValues()) {
-      return SwarmFile.of(capture);
+      return SwarmFile.of(
+          capture.hidden().canCompare() && request.keep(capture.hidden())
+              ? capture
+              : capture.withoutKey());
     }
     // An earlier import, and a served copy of one, have a key already.
     HiddenValues values =
@@ -129,7 +132,9 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
                     .map(SwarmFile::hidden)
                     .filter(HiddenValues::canCompare))
             .orElseGet(ImportRequest::newKey);
+    // Placeholders that came without their key do not fit a new one.
+    boolean keepsKey = !ImportGap.HASH_KEY.isIn(capture) && request.keep(values);
     SwarmFile hidden = SwarmFile.hiding(capture, values);
-    return request.forgetKey() ? hidden.with(hidden.capture().withoutKey()) : hidden;
+    return keepsKey ? hidden : hidden.with(hidden.capture().withoutKey());
   }
 }

@@ -33,15 +33,29 @@ public record SwarmCapture(
         : this;
   }
 
+  /** Undoes {@link #withoutKey}, if the key is known. */
+  SwarmCapture withKey(HiddenValues key) {
+    List<String> others =
+        notes.stream().filter(note -> !note.equals(ImportGap.HASH_KEY.note())).toList();
+    return key.canCompare() ? new SwarmCapture(objects, capturedNanos, key, others) : this;
+  }
+
   /**
-   * Returns a capture of objects that were just read. The key of a simulated copy moves out of its
-   * swarm label.
+   * Returns a capture of objects that were just read. The key of a simulated copy, or its id, moves
+   * out of its swarm label.
    */
   public static SwarmCapture of(StoreSnapshot.Builder objects, long nowNanos, List<String> notes) {
     Annotations.Builder swarm =
         objects.getClustersBuilder(0).getSpecBuilder().getAnnotationsBuilder();
     var hidden = new HiddenValues(swarm.getLabelsOrDefault(HiddenValues.KEY_LABEL, ""));
-    swarm.removeLabels(HiddenValues.KEY_LABEL);
-    return new SwarmCapture(objects.build(), nowNanos, hidden, notes);
+    String keyId = swarm.getLabelsOrDefault(HashKeys.ID_LABEL, "");
+    swarm.removeLabels(HiddenValues.KEY_LABEL).removeLabels(HashKeys.ID_LABEL);
+
+    var capture = new SwarmCapture(objects.build(), nowNanos, hidden, notes);
+    return keyId.isEmpty()
+        ? capture
+        : capture
+            .with(capture.objects, List.of(ImportGap.HASH_KEY.note()))
+            .withKey(HashKeys.find(keyId));
   }
 }

@@ -35,6 +35,7 @@ public final class SwarmFile implements ImportedCluster {
   private static final int MAX_NODES = 10_000;
 
   private final String text;
+  private final String keyId;
   private final SwarmCapture capture;
   private final StoreSnapshot objects;
   private final SortedMap<String, NodePlan> plansById;
@@ -51,6 +52,7 @@ public final class SwarmFile implements ImportedCluster {
     SwarmFileFormat.Content content = SwarmFileFormat.read(text);
     this.capture = DroppedManagers.demoteIn(content.capture());
     this.publicParts = content.publicParts();
+    this.keyId = content.keyId();
     checkSize(capture.objects().getNodesList());
     this.objects = DerivedFields.addTo(capture.objects());
     this.plansById = ImportedMachines.of(objects.getNodesList());
@@ -100,7 +102,10 @@ public final class SwarmFile implements ImportedCluster {
   @Override
   public SwarmFile withoutValues(String key) {
     SwarmFile hidden = hiding(capture(), new HiddenValues(key));
-    return hidden.objects().equals(objects()) ? this : hidden.with(hidden.capture().withoutKey());
+    if (!hidden.objects().equals(objects())) {
+      return hidden.with(hidden.capture().withoutKey());
+    }
+    return keyId.isEmpty() && hidden().canCompare() ? with(capture.withoutKey()) : this;
   }
 
   /** Returns this file with other content, which has the same hidden values. */
@@ -194,6 +199,13 @@ public final class SwarmFile implements ImportedCluster {
 
   public Instant capturedAt() {
     return VirtualClock.EPOCH.plusNanos(capture.capturedNanos());
+  }
+
+  /**
+   * Returns the id of its key among the {@link HashKeys}, even if that is missing; may be empty.
+   */
+  public String keyId() {
+    return keyId;
   }
 
   public HiddenValues hidden() {

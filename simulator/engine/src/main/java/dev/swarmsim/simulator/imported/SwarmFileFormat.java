@@ -41,10 +41,17 @@ final class SwarmFileFormat {
 
   private SwarmFileFormat() {}
 
-  /** The content of a file, with the {@link PublicParts} of its hidden values. */
-  record Content(SwarmCapture capture, SortedMap<String, String> publicParts) {}
+  /**
+   * The content of a file, with the {@link PublicParts} of its hidden values.
+   *
+   * @param keyId names one of the {@link HashKeys}; may be empty
+   */
+  record Content(SwarmCapture capture, SortedMap<String, String> publicParts, String keyId) {}
 
-  static String write(SwarmCapture capture, SortedMap<String, String> publicParts) {
+  static String write(SwarmCapture keyed, SortedMap<String, String> publicParts) {
+    // For a reader who lacks the key, the file is the same as after --forget-key.
+    String keyId = HashKeys.idOf(keyed.hidden());
+    SwarmCapture capture = keyId.isEmpty() ? keyed : keyed.withoutKey();
     StoreSnapshot objects = capture.objects();
     var specs = new LinkedHashMap<TaskSpec, Integer>();
     objects.getTasksList().forEach(task -> specs.putIfAbsent(task.getSpec(), specs.size()));
@@ -52,6 +59,7 @@ final class SwarmFileFormat {
             field("format", FORMAT),
             field("captured", Rfc3339.text(capture.capturedNanos())),
             field("hashKey", capture.hidden().key()),
+            keyId.isEmpty() ? "" : field("hashKeyId", keyId),
             publicParts.isEmpty() ? "" : field("publicParts", publicParts),
             list("notes", capture.notes(), note -> note),
             field("swarm", ClusterJson.info(objects.getClusters(0), Optional.empty())),
@@ -124,7 +132,8 @@ final class SwarmFileFormat {
       if (file.at("publicParts").value() instanceof Map<?, ?> parts) {
         parts.forEach((key, part) -> publicParts.put(key.toString(), String.valueOf(part)));
       }
-      return new Content(capture, publicParts);
+      String keyId = file.text("hashKeyId");
+      return new Content(capture.withKey(HashKeys.find(keyId)), publicParts, keyId);
     } catch (JsonException invalid) {
       throw new ImportException(
           "not a swarm file, or a damaged one ("

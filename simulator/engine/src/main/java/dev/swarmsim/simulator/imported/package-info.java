@@ -6,6 +6,7 @@
  * API does not show, {@code ImportedMachines} turns nodes into machines, and {@code
  * ObservedBehaviours} and {@code ObservedTimings} infer how containers behave. {@code HiddenValues}
  * replaces the {@code PrivateFields} with placeholders, and {@code UnchangedValues} recognizes them
- * in later requests. Nothing here does I/O. Internal: not a supported API.
+ * in later requests. Only {@code HashKeys}, which stores the keys of the placeholders, does I/O.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.imported;

@@ -21,7 +21,8 @@ public interface ImportedCluster {
   }
 
   /**
-   * Returns the file as it would be without {@code --with-values}, for use in a shared scenario.
+   * Returns the file without private values and without a hash key in it, for use in a shared
+   * scenario.
    *
    * @param key a random key for the hashes, which the result does not contain
    */

@@ -13,6 +13,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.UpdateStatus;
+import dev.swarmsim.simulator.imported.HashKeys;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.scenario.Settings;
@@ -42,13 +43,16 @@ final class ImportedStore {
     all.getServicesBuilderList().forEach(service -> shift(service, shift));
     all.getNodesBuilderList().forEach(Node.Builder::clearManagerStatus);
     complete(all.getClustersBuilder(0), settings, random);
-    if (file.hidden().canCompare()) {
-      all.getClustersBuilder(0)
-          .getSpecBuilder()
-          .getAnnotationsBuilder()
-          .putLabels(HiddenValues.KEY_LABEL, file.hidden().key());
+    if (!file.keyId().isEmpty()) {
+      label(all, HashKeys.ID_LABEL, file.keyId());
+    } else if (file.hidden().canCompare()) {
+      label(all, HiddenValues.KEY_LABEL, file.hidden().key());
     }
     return all.build();
+  }
+
+  private static void label(StoreSnapshot.Builder all, String name, String value) {
+    all.getClustersBuilder(0).getSpecBuilder().getAnnotationsBuilder().putLabels(name, value);
   }
 
   /**

@@ -120,6 +120,13 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
     return savedText.contains("\"hidden:");
   }
 
+  /**
+   * Returns the id of its key among the {@link HashKeys}, even if that is missing; may be empty.
+   */
+  public String keyId() {
+    return HashKeyFields.idIn(savedText);
+  }
+
   /** Returns this file with other stand-ins. */
   public ClusterFile with(StandIns other) {
     return other.equals(standIns) ? this : new ClusterFile(this, capture, other);
@@ -181,7 +188,13 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
   @Override
   public ClusterFile withoutValues(String key) {
     ClusterCapture hidden = PrivateValues.hide(capture(), new HiddenValues(key));
-    return hidden.objects().equals(capture().objects()) ? this : of(hidden.withoutKey());
+    if (!hidden.objects().equals(capture.objects())) {
+      return of(hidden.withoutKey()).with(standIns);
+    }
+    boolean hasKey =
+        Stream.of(capture.hidden(), capture.custom().key())
+            .anyMatch(own -> HashKeyFields.isIn(text(), own));
+    return hasKey ? of(capture.withoutKey()).with(standIns) : this;
   }
 
   @Override

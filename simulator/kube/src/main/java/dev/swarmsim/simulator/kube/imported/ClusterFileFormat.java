@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.kube.imported;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.json.Json;
@@ -45,7 +44,7 @@ final class ClusterFileFormat {
         (name, value) -> text.append(",\n\"" + name + "\": ").append(TreeJson.of(value));
     field.accept("captured", capture.captured().toString());
     field.accept("version", capture.version());
-    field.accept("hashKey", capture.hidden().key());
+    HashKeyFields.of(capture.hidden()).forEach(field);
     field.accept("notes", capture.notes());
     field.accept("down", capture.down());
     field.accept("unread", Tree.from(unread));
@@ -133,7 +132,7 @@ final class ClusterFileFormat {
     return new ClusterCapture(
         Instant.parse(file.text("captured")),
         file.text("version"),
-        new HiddenValues(file.text("hashKey")),
+        HashKeyFields.read(file),
         objects,
         unread,
         partial,

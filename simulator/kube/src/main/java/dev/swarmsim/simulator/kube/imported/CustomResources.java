@@ -81,14 +81,15 @@ public record CustomResources(
     if (!file.has("custom")) {
       FIXED_LISTS.forEach(name -> unread.put(name, NOT_SAVED));
     }
-    return new CustomResources(
-        new HiddenValues(file.text("custom.hashKey")), definitions, objects, unread);
+    var read =
+        new CustomResources(HashKeyFields.read(file.tree("custom")), definitions, objects, unread);
+    return read.key.canCompare() ? read : read.withoutKey();
   }
 
   /** Writes the fields of a cluster file to the two consumers; nothing for {@link #UNKNOWN}. */
   void write(BiConsumer<String, Object> field, BiConsumer<String, List<?>> list) {
     if (!equals(UNKNOWN)) {
-      field.accept("custom", Tree.of("hashKey", key.key(), "unread", Tree.from(unread)));
+      field.accept("custom", HashKeyFields.of(key).put("unread", Tree.from(unread)));
       list.accept(
           "customDefinitions",
           definitions.values().stream().map(CustomDefinition::stored).toList());

@@ -40,7 +40,8 @@ public final class ClusterDrift {
     this.now = hiddenLike(later, earlier);
     this.comparable =
         (!hides(earlier) && !hides(later))
-            || (old.hidden().canCompare() && old.hidden().equals(now.hidden()));
+            || (old.hidden().canCompare() && old.hidden().equals(now.hidden()))
+            || (!earlier.keyId().isEmpty() && earlier.keyId().equals(later.keyId()));
     this.withValues = withValues;
   }
 

@@ -155,7 +155,8 @@ final class CustomChanges {
       update(manifest, known.differences(stored.get(), manifest));
     } else {
       if (!known.key().canCompare()) {
-        advice.add("An import without --forget-key would show which custom resources change.");
+        advice.add(
+            "With the hash key of its import, the plan would show which custom resources change.");
       }
       add(manifest, ObjectChange.Operation.UNKNOWN, List.of(), "which cannot be compared");
     }

@@ -1,9 +1,12 @@
 package dev.swarmsim.simulator.swarm.plan;
 
 import dev.swarmsim.scheduler.agent.TaskError;
+import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.HealthCheck;
+import dev.swarmsim.scheduler.model.Meta;
 import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.scheduler.model.Secret;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
@@ -94,30 +97,37 @@ final class Assumptions {
             .map(service -> container(service).getImage().replaceFirst("@.*", ""))
             .distinct()
             .toList();
-    // A deployment writes each secret of its file, changed or not.
-    List<String> secrets =
-        plan.before().store().all(ObjectKind.SECRET).stream()
-            .filter(secret ->
-                plan.after()
-                    .store()
-                    .get(ObjectKind.SECRET, secret.getId())
-                    .filter(now -> !now.getMeta().equals(secret.getMeta()))
-                    .isPresent())
-            .map(ObjectKind.SECRET::name)
-            .sorted()
-            .toList();
     var assumptions = new ArrayList<String>();
     if (!tags.isEmpty()) {
       assumptions.add("the registry has no newer image for " + Prose.list(tags));
     }
 
-    if (!secrets.isEmpty()) {
-      assumptions.add(
-          "the data of secret "
-              + Prose.list(secrets)
-              + " is unchanged; otherwise docker rejects the deployment");
+    unchangedData(plan, ObjectKind.SECRET, Secret::getMeta).ifPresent(assumptions::add);
+    if (Unknowns.of(plan.run()).has(ImportGap.HASH_KEY)) {
+      unchangedData(plan, ObjectKind.CONFIG, Config::getMeta).ifPresent(assumptions::add);
     }
     return List.copyOf(assumptions);
+  }
+
+  /** A deployment writes each secret and config of its file, changed or not. */
+  private static <T> Optional<String> unchangedData(
+      SwarmPlanWording plan, ObjectKind<T> kind, Function<T, Meta> meta) {
+    List<String> written =
+        plan.before().store().all(kind).stream()
+            .filter(old ->
+                plan.after()
+                    .store()
+                    .get(kind, kind.id(old))
+                    .filter(now -> !meta.apply(now).equals(meta.apply(old)))
+                    .isPresent())
+            .map(kind::name)
+            .sorted()
+            .toList();
+    return written.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the data of %s %s is unchanged; otherwise docker rejects the deployment"
+                .formatted(kind.noun(), Prose.list(written)));
   }
 
   /**

@@ -92,7 +92,8 @@ public final class SwarmDrift {
     this.now = Side.of(later, earlier);
     this.sameKey =
         (hides(earlier) && hides(later))
-            ? earlier.hidden().canCompare() && earlier.hidden().equals(later.hidden())
+            ? (earlier.hidden().canCompare() && earlier.hidden().equals(later.hidden()))
+                || (!earlier.keyId().isEmpty() && earlier.keyId().equals(later.keyId()))
             : Stream.of(earlier, later)
                 .allMatch(file -> !hides(file) || file.hidden().canCompare());
     this.specs = new SpecDiff(old.store, now.store, withValues && !hides(earlier) && !hides(later));
