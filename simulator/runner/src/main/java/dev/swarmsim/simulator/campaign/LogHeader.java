@@ -44,7 +44,8 @@ public record LogHeader(
    * @param file its path as given on the command line
    * @param hash hash of its serialized text, which may differ between builds
    * @param sometimes the marks and conditions that at least one run must reach
-   * @param text its text, for comparison by later builds; empty in files of older builds
+   * @param text its text, for comparison by later builds; empty if it has secrets, and in files of
+   *     older builds
    */
   public record Source(String file, String hash, List<String> sometimes, Optional<String> text) {
     public Source {
@@ -171,7 +172,7 @@ public record LogHeader(
   private void requireConfirmation(boolean sameScenarios, String name) throws IOException {
     if (!sameScenarios) {
       throw new IOException(
-          ("cannot verify that the scenario \"%s\" is the same: an older version stored only a"
+          ("cannot verify that the scenario \"%s\" is the same: the results have only a"
                   + " hash of it, which differs; if it was not changed, add --same-scenarios")
               .formatted(name));
     }
