@@ -1,5 +1,6 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.server.saved.SecretFreeScenario;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Durations;
@@ -79,13 +80,20 @@ final class FailureReport {
       }
       Optional<Path> directory = FailureFiles.directory();
       if (directory.isPresent()) {
-        lines.addAll(describe(replay, FailureFiles.write(directory.get(), test, replay.yaml())));
+        lines.addAll(save(replay, directory.get()));
       }
     } catch (IOException | RuntimeException unsaved) {
       // This must not hide the failure of the test.
       lines.add("the scenario could not be saved: " + unsaved);
     }
     return lines.stream().map(line -> "\n  " + line).collect(Collectors.joining());
+  }
+
+  private List<String> save(Replay replay, Path directory) throws IOException {
+    Optional<String> yaml = replay.withoutSecrets(failedNanos);
+    return yaml.isPresent()
+        ? describe(replay, FailureFiles.write(directory, test, yaml.get()))
+        : List.of("no scenario is saved, because " + SecretFreeScenario.IMPOSSIBLE);
   }
 
   private List<String> describe(Replay replay, Path file) {

@@ -1,5 +1,7 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.server.observed.RecordingSecrets;
+import dev.swarmsim.server.saved.SecretFreeScenario;
 import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
@@ -40,6 +42,18 @@ record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> dif
       }
     }
     return plain;
+  }
+
+  /** Returns the content without secrets; empty if its run would then take another course. */
+  Optional<String> withoutSecrets(long failedNanos) {
+    if (scenario.isEmpty()) {
+      var secrets = new RecordingSecrets();
+      String hidden = secrets.scenario(yaml);
+      return Optional.of(secrets.unmistakable().in(hidden));
+    }
+    return SecretFreeScenario.of(
+            scenario.get(), RunSettings.DEFAULT.until(failedNanos + MARGIN_NANOS))
+        .map(ScenarioWriter::write);
   }
 
   /** Returns what {@code run} says under the failed check; nothing if the test failed otherwise. */

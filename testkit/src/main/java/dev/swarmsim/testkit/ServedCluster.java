@@ -83,7 +83,8 @@ public final class ServedCluster implements AutoCloseable {
       this.directory = Files.createTempDirectory(journals(), "swarmsim-test-");
       opened.push(this::deleteJournal);
       this.journal =
-          SessionJournal.begin(directory.resolve("session.jsonl"), header, MAX_JOURNAL_BYTES);
+          SessionJournal.withoutSecrets(
+              directory.resolve("session.jsonl"), header, MAX_JOURNAL_BYTES);
       opened.push(journal);
       this.world =
           SessionWorld.open(
@@ -213,7 +214,10 @@ public final class ServedCluster implements AutoCloseable {
     return url("http", server.control()) + "/";
   }
 
-  /** Returns the directory of the journal, and keeps it when the cluster is closed. */
+  /**
+   * Returns the directory of the journal, and keeps it when the cluster is closed. It has
+   * placeholders for secrets.
+   */
   public Path journal() {
     keepsJournal = true;
     return directory;
@@ -497,11 +501,14 @@ public final class ServedCluster implements AutoCloseable {
             .flatMap(Function.identity())
             .toList();
     try {
-      journal.close();
+      if (keepsJournal || !problems.isEmpty()) {
+        journal.keep(Duration.ofMinutes(1));
+      } else {
+        journal.close();
+        deleteJournal();
+      }
       if (!problems.isEmpty()) {
         throw new AssertionError(String.join("\n", problems) + "\n" + replayHint(), live.failure());
-      } else if (!keepsJournal) {
-        deleteJournal();
       }
     } catch (IOException undeletable) {
       throw new UncheckedIOException(undeletable);

@@ -1,5 +1,6 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.server.saved.SecretFreeScenario;
 import dev.swarmsim.simulator.campaign.Campaign;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
@@ -133,7 +134,8 @@ public final class SwarmCampaign {
                 run.seed(),
                 FailureText.once(failure.check() + ": " + failure.text()))
         + shrunk
-            .map(result -> "\nshrunk to:\n" + ScenarioWriter.write(result.scenario()))
+            .flatMap(result -> SecretFreeScenario.of(result.scenario(), options.toSettings()))
+            .map(hidden -> "\nshrunk to:\n" + ScenarioWriter.write(hidden))
             .orElse("");
   }
 

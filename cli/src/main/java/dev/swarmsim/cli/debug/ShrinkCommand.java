@@ -114,9 +114,8 @@ public final class ShrinkCommand extends CliCommand {
       printData(scenario + "\n", context);
       return;
     }
-    try (var sink = ReportSink.open(output, this)) {
-      sink.line(scenario);
-      sink.commit();
+    try {
+      ReportSink.writePrivate(output.get(), scenario + "\n");
     } catch (UserErrorException unwritable) {
       print(scenario);
       throw unwritable;

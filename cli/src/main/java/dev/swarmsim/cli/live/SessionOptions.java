@@ -36,7 +36,7 @@ final class SessionOptions {
       paramLabel = "DIR",
       description =
           "Record all requests in DIR for swarmsim replay (default: a temporary directory, up to"
-              + " 256 MiB).")
+              + " 256 MiB and without secrets).")
   private Optional<Path> record = Optional.empty();
 
   @Option(names = "--no-record", description = "Do not record the session.")

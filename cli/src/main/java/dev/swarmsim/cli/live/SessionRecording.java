@@ -15,6 +15,7 @@ import dev.swarmsim.simulator.text.Prose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,9 @@ import java.util.Optional;
 final class SessionRecording implements AutoCloseable {
   /** Size limit of every trace, and of a journal in a temporary directory. */
   private static final long DEFAULT_MAX_BYTES = 256L << 20;
+
+  /** After Ctrl-C, the process has ten seconds left. */
+  private static final long MAX_REWRITE_SECONDS = 5;
 
   private final Optional<SessionDirectory> directory;
   private final Optional<SessionJournal> journal;
@@ -51,9 +55,14 @@ final class SessionRecording implements AutoCloseable {
     SessionDirectory where = directory.get();
     long maxBytes = where.kept() ? Long.MAX_VALUE : DEFAULT_MAX_BYTES;
     try {
+      // A temporary recording that is resumed in its directory stays without secrets.
+      boolean isAskedFor = where.kept() && !SessionJournal.isWithoutSecrets(where.journal());
       return new SessionRecording(
           directory,
-          Optional.of(SessionJournal.begin(where.nextJournal(), header, maxBytes)),
+          Optional.of(
+              isAskedFor
+                  ? SessionJournal.begin(where.nextJournal(), header, maxBytes)
+                  : SessionJournal.withoutSecrets(where.nextJournal(), header, maxBytes)),
           Optional.of(SessionTrace.begin(where.nextTrace(), header.build(), DEFAULT_MAX_BYTES)));
     } catch (IOException unwritable) {
       throw OutputDirectory.error(where.path(), IoErrorText.of(unwritable));
@@ -143,10 +152,25 @@ final class SessionRecording implements AutoCloseable {
     String program = DockerCommandLine.quote(command);
     String place = DockerCommandLine.quote(directory.get().path().toString());
     return List.of(
-        "recorded " + Prose.count(calls, "request"),
+        "recorded "
+            + Prose.count(calls, "request")
+            + (keep() ? ", with placeholders for secrets; --record DIR keeps their values" : ""),
         "resume:  %s serve --resume %s".formatted(program, place),
         "report:  %s report %s -o session.html".formatted(program, place),
         "replay:  %s replay %s".formatted(program, place));
+  }
+
+  /** Completes the files, and returns whether they have placeholders. */
+  private boolean keep() {
+    try {
+      boolean hasHidden = journal.orElseThrow().keep(Duration.ofSeconds(MAX_REWRITE_SECONDS));
+      if (hasHidden) {
+        Files.deleteIfExists(directory.orElseThrow().trace());
+      }
+      return hasHidden;
+    } catch (IOException unwritable) {
+      throw OutputDirectory.error(directory.orElseThrow().path(), IoErrorText.of(unwritable));
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.swarmsim.cli.output;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.server.journal.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,13 +15,13 @@ public final class OutputDirectory {
   private OutputDirectory() {}
 
   /**
-   * Creates the directory, or deletes an earlier recording from it.
+   * Creates the directory for its owner only, or deletes an earlier recording from it.
    *
    * @param ours the names of all files that a recording may have
    * @throws UserErrorException if it cannot be created or contains other files
    */
   public static void prepare(Path path, List<String> ours) {
-    create(path, ours);
+    create(path, ours, true);
     try {
       empty(path, ours);
     } catch (IOException unwritable) {
@@ -28,13 +29,21 @@ public final class OutputDirectory {
     }
   }
 
-  /** Like {@link #prepare}, but keeps an earlier recording. */
-  public static void create(Path path, List<String> ours) {
+  /**
+   * Like {@link #prepare}, but keeps an earlier recording.
+   *
+   * @param ownerOnly whether only the owner may enter a new directory
+   */
+  public static void create(Path path, List<String> ours, boolean ownerOnly) {
     try {
       if (Files.exists(path) && !Files.isDirectory(path)) {
         throw error(path, "it is a file, not a directory");
       }
-      Files.createDirectories(path);
+      if (ownerOnly) {
+        PrivateFiles.createDirectories(path);
+      } else {
+        Files.createDirectories(path);
+      }
       try (Stream<Path> content = Files.list(path)) {
         content
             .filter(file -> !ReplacedFile.isPartial(file))

@@ -4,6 +4,7 @@ import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.recording.RunDirectory;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.server.saved.SecretFreeScenario;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.record.RunRecorder;
@@ -15,11 +16,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * Records each failing run in its own directory for replay. A run that holds writes nothing: its
- * last events are only in a ring buffer in memory.
+ * Records each failing run in its own directory for replay, without its secrets. A run that holds
+ * writes nothing: its last events are only in a ring buffer in memory.
  */
 final class FailureRecordingSimulator extends ForwardingSimulator {
   private final Path base;
@@ -48,9 +50,28 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
     List<RunLogLine> lines = new ArrayList<>();
     RunResult result = super.run(scenario, recorder.watching(), log.andThen(lines::add));
     if (!result.held()) {
-      kept = keep(recorder.recording(result), lines);
+      kept = keepWithoutSecrets(recorder.recording(result), lines);
     }
     return result;
+  }
+
+  private Optional<Path> keepWithoutSecrets(Recording recording, List<RunLogLine> lines) {
+    OptionalLong until = recording.untilNanos();
+    RunSettings settings =
+        until.isPresent() ? RunSettings.DEFAULT.until(until.getAsLong()) : RunSettings.DEFAULT;
+    Optional<ScenarioSpec> hidden = SecretFreeScenario.of(recording.lock(), settings);
+    if (hidden.isEmpty()) {
+      problems.accept(
+          "the run is not saved, because %s; --record DIR saves it with its secrets"
+              .formatted(SecretFreeScenario.IMPOSSIBLE));
+      return Optional.empty();
+    } else if (hidden.get().equals(recording.lock())) {
+      return keep(recording, lines);
+    }
+
+    // The log and the result quote the output of commands, so they come from the new run too.
+    var log = new ArrayList<RunLogLine>();
+    return keep(RunRecorder.record(hidden.get(), settings, TraceLevel.LAST, log::add), log);
   }
 
   private Optional<Path> keep(Recording recording, List<RunLogLine> lines) {
@@ -59,7 +80,7 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
         base.resolve(
             RunDirectories.plain(result.scenario()) + "-seed-" + Seeds.format(result.seed()));
     try {
-      RunDirectory.prepare(directory).write(recording, lines);
+      RunDirectory.prepare(directory, false).write(recording, lines);
       return Optional.of(directory);
     } catch (UserErrorException unwritable) {
       problems.accept(unwritable.getMessage() + "; use --failures DIR to save failures elsewhere");

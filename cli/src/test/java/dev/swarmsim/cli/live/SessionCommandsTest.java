@@ -68,6 +68,28 @@ class SessionCommandsTest {
   }
 
   @Test
+  void sessionThatNobodyAskedForStaysWithoutSecretsWhenResumed() throws IOException {
+    input = "cedar-lamp-6630";
+    String place =
+        served(List.of("--lockstep"), new String[] {"docker", "secret", "create", "first", "-"})
+            .line("record:")
+            .replaceFirst("record: +", "");
+    // Moves it out of the system's temporary directory.
+    Path session = Files.move(Path.of(place), directory.resolve("session"));
+
+    served(
+        List.of("--resume", session.toString()),
+        new String[] {"live", "resume"},
+        new String[] {"docker", "secret", "create", "second", "-"},
+        new String[] {"docker", "secret", "ls"});
+
+    assertTrue(results.getLast().out().contains("first"), results.toString());
+    String journal = Files.readString(session.resolve("session.jsonl"));
+    assertTrue(journal.contains("second"), journal);
+    assertFalse(journal.contains("cedar"), journal);
+  }
+
+  @Test
   void pausedAndResumedSessionIsReplayedOffline() throws IOException {
     Path session = directory.resolve("session");
 

@@ -9,6 +9,7 @@ import dev.swarmsim.cli.command.WorldSimulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -130,5 +131,66 @@ class FailureDirectoryTest {
     try (Stream<Path> files = Files.list(directory)) {
       return files.map(each -> each.getFileName().toString()).sorted().toList();
     }
+  }
+
+  private void writeScenarioWithSecret(String lastStep) throws IOException {
+    Files.writeString(directory.resolve("token"), "walnut-ferry-0419\n");
+    Files.writeString(
+        directory.resolve("stack.yml"),
+        "services: {api: {image: nginx, secrets: [token]}}\nsecrets: {token: {file: token}}\n");
+    Files.writeString(
+        file,
+        """
+        scenario: 1
+        name: api
+        cluster: {managers: 1}
+        steps:
+          - {at: 2s, docker: stack deploy -c stack.yml app}
+          - {at: 30s, shell: docker exec $(docker ps -q) cat /run/secrets/token, %s}
+        """
+            .formatted(lastStep));
+    kept = failures.resolve("api-seed-42");
+  }
+
+  @Test
+  void failureIsKeptAndRepeatedWithoutItsSecret() throws IOException {
+    writeScenarioWithSecret("lacks: walnut-ferry-0419");
+
+    assertEquals(1, shell.type("run", file.toString()).exitCode());
+
+    for (String name : names(kept)) {
+      assertFalse(Files.readString(kept.resolve(name)).contains("walnut"), name);
+    }
+    assertEquals(0, shell.type("replay", kept.toString()).exitCode());
+    assertEquals(1, shell.type("run", kept.resolve("run.lock.yaml").toString()).exitCode());
+  }
+
+  @Test
+  void failureThatNeedsItsSecretIsKeptOnlyOnRequest() throws IOException {
+    writeScenarioWithSecret("lacks: walnut");
+    Path asked = directory.resolve("asked");
+
+    var result = shell.type("run", file.toString());
+    shell.type("run", file.toString(), "--record", asked.toString());
+
+    assertTrue(result.err().contains("the run is not saved"), result.err());
+    assertFalse(Files.exists(failures));
+    Path lock = asked.resolve("run.lock.yaml");
+    assertTrue(Files.readString(lock).contains("walnut-ferry-0419"));
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(lock)));
+    assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(asked)));
+  }
+
+  @Test
+  void campaignWithASecretIsResumedOnlyIfItIsUnchanged() throws IOException {
+    writeScenarioWithSecret("lacks: walnut-ferry-0419");
+    String[] fuzz = {"fuzz", file.toString(), "--seeds=0..0", "--out=" + failures, "--resume"};
+
+    assertEquals(1, shell.type(fuzz).exitCode());
+    assertEquals(1, shell.type(fuzz).exitCode());
+    assertFalse(Files.readString(failures.resolve("results.jsonl")).contains("walnut"));
+
+    writeScenarioWithSecret("lacks: walnut-ferry-0420");
+    assertTrue(shell.type(fuzz).err().contains("has changed"));
   }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -84,6 +85,26 @@ public final class ArchiveUploads implements Uploads {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     out.writeInt(bytes.length);
     out.write(bytes);
+  }
+
+  /**
+   * Returns a request's body in which each text file of its archive is changed. Empty if it has no
+   * such archive; images and their layers count as none, because their digests must stay.
+   */
+  public static Optional<String> withTexts(HttpRequest request, UnaryOperator<String> change) {
+    if (!ARCHIVE.matcher(request.path()).matches()
+        || request.path().endsWith("/load")
+        || !request.body().startsWith(FILES)) {
+      return Optional.empty();
+    }
+    SortedMap<String, String> files = files(request);
+    files.replaceAll(
+        (path, content) -> FileContent.isText(content) ? change.apply(content) : content);
+    try {
+      return Optional.of(FILES + encode(files));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
   }
 
   /**

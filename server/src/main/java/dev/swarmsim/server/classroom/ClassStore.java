@@ -1,5 +1,6 @@
 package dev.swarmsim.server.classroom;
 
+import dev.swarmsim.server.journal.PrivateFiles;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.stored.StoredLines;
 import dev.swarmsim.simulator.text.json.Json;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -107,7 +107,7 @@ public final class ClassStore implements AutoCloseable {
   }
 
   private void lock(Path root) throws IOException, ClassStoreException {
-    Files.createDirectories(root);
+    PrivateFiles.createDirectories(root);
     if (!Files.exists(root.resolve(FILE)) && !Files.exists(root.resolve(LOCK))) {
       try (Stream<Path> files = Files.list(root)) {
         if (files.findAny().isPresent()) {
@@ -182,9 +182,7 @@ public final class ClassStore implements AutoCloseable {
     var file = new FileOutputStream(partial.toFile());
     open.addFirst(file);
     out = file;
-    if (root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(partial, PosixFilePermissions.fromString("rw-------"));
-    }
+    PrivateFiles.restrict(partial);
     write(new JsonObject().put("format", FORMAT));
     for (Map.Entry<String, Value> entry : values.entrySet()) {
       write(new JsonObject().put("key", entry.getKey()).put("value", entry.getValue().fields()));
@@ -196,7 +194,7 @@ public final class ClassStore implements AutoCloseable {
   private void deleteUnusedSwarms() throws IOException {
     Set<String> used =
         values.values().stream().map(value -> value.text("directory")).collect(Collectors.toSet());
-    try (Stream<Path> all = Files.list(Files.createDirectories(swarmDirectory("")))) {
+    try (Stream<Path> all = Files.list(PrivateFiles.createDirectories(swarmDirectory("")))) {
       all.filter(swarm -> !used.contains(swarm.getFileName().toString()))
           .toList()
           .forEach(this::delete);

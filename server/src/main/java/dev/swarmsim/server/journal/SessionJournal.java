@@ -3,11 +3,15 @@ package dev.swarmsim.server.journal;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.server.observed.RecordingSecrets;
 import dev.swarmsim.server.session.LineOutcome;
 import dev.swarmsim.server.session.ObjectNames;
 import dev.swarmsim.server.session.RegistryCredentials;
 import dev.swarmsim.server.session.ResponseDigest;
+import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.server.session.SessionLine;
+import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.session.StoredJournal;
 import dev.swarmsim.server.session.TracePosition;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
@@ -17,6 +21,7 @@ import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.stored.StoredLines;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.FileOutputStream;
@@ -29,7 +34,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -45,15 +53,21 @@ import java.util.concurrent.TimeUnit;
  * <p>The file is locked while it is written, so the session cannot be resumed a second time ({@link
  * #isBeingWritten}). A write error or the size limit stops the recording but not the world. Only
  * the owner can read the file, because request bodies contain the secrets that clients create.
- * Credentials are omitted, except those for simulated registries.
+ * Credentials are omitted, except those for simulated registries. A journal that nobody has asked
+ * for is begun {@linkplain #withoutSecrets without secrets}.
  */
 public final class SessionJournal implements StoredJournal {
 
   /** Offset of the locked byte: beyond the data, so that the lock does not block readers. */
   private static final long LOCKED = Long.MAX_VALUE - 1;
 
+  /** The field of the header that marks a journal without secrets. */
+  private static final String PLACEHOLDERS = "placeholders";
+
   private final FileOutputStream out;
   private final long maxBytes;
+  private final Optional<JournalSecrets> secrets;
+  private final List<SessionJournal> branches = new ArrayList<>();
   private Path file;
   private long beginsNanos;
   private long bytes;
@@ -69,7 +83,9 @@ public final class SessionJournal implements StoredJournal {
   /** That step, with its targets resolved to machines. */
   private Optional<Step> taken = Optional.empty();
 
-  private SessionJournal(Path file, FileOutputStream out, long maxBytes) {
+  private SessionJournal(
+      Path file, FileOutputStream out, long maxBytes, Optional<JournalSecrets> secrets) {
+    this.secrets = secrets;
     this.file = file;
     this.out = out;
     this.maxBytes = maxBytes;
@@ -84,6 +100,55 @@ public final class SessionJournal implements StoredJournal {
    */
   public static SessionJournal begin(Path file, SessionHeader header, long maxBytes)
       throws IOException {
+    return begin(file, header.json(), header.beginsNanos(), maxBytes, Optional.empty());
+  }
+
+  /**
+   * Like {@link #begin}, but each secret is written as a placeholder. Call {@link #keep} if the
+   * file outlasts its session.
+   */
+  public static SessionJournal withoutSecrets(Path file, SessionHeader header, long maxBytes)
+      throws IOException {
+    return withoutSecrets(file, header, maxBytes, new JournalSecrets());
+  }
+
+  private static SessionJournal withoutSecrets(
+      Path file, SessionHeader header, long maxBytes, JournalSecrets secrets) throws IOException {
+    return begin(
+        file, marked(secrets.hide(header)), header.beginsNanos(), maxBytes, Optional.of(secrets));
+  }
+
+  /** Begins a journal for requests that have their placeholders already. */
+  static SessionJournal ofPlaceholders(Path file, SessionHeader header) throws IOException {
+    return begin(file, marked(header), header.beginsNanos(), Long.MAX_VALUE, Optional.empty());
+  }
+
+  private static Map<String, Object> marked(SessionHeader header) {
+    var fields = new LinkedHashMap<>(header.json());
+    fields.put(PLACEHOLDERS, true);
+    return fields;
+  }
+
+  /** Returns whether a file is a journal that was begun without secrets. */
+  public static boolean isWithoutSecrets(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      return false;
+    }
+    try (StoredLines lines = StoredLines.open(file)) {
+      return lines
+          .next()
+          .filter(header -> header.text().contains("\"" + PLACEHOLDERS + "\":true"))
+          .isPresent();
+    }
+  }
+
+  private static SessionJournal begin(
+      Path file,
+      Map<String, Object> header,
+      long beginsNanos,
+      long maxBytes,
+      Optional<JournalSecrets> secrets)
+      throws IOException {
     // Lock before truncating, and never delete: another session may be writing this file.
     var out = new FileOutputStream(file.toFile(), true);
     if (!lock(out.getChannel())) {
@@ -91,12 +156,10 @@ public final class SessionJournal implements StoredJournal {
       throw new IOException("another cluster is already recording there");
     }
     out.getChannel().truncate(0);
-    if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-    }
-    var journal = new SessionJournal(file, out, maxBytes);
-    journal.beginsNanos = header.beginsNanos();
-    journal.put(header.json());
+    PrivateFiles.restrict(file);
+    var journal = new SessionJournal(file, out, maxBytes, secrets);
+    journal.beginsNanos = beginsNanos;
+    journal.put(header);
     if (!journal.stopped.isEmpty()) {
       throw new IOException(journal.stopped);
     }
@@ -145,8 +208,43 @@ public final class SessionJournal implements StoredJournal {
     while (Files.exists(file.resolveSibling("branch-" + free))) {
       free++;
     }
-    Path directory = Files.createDirectory(file.resolveSibling("branch-" + free));
-    return Optional.of(begin(directory.resolve("session.jsonl"), header, maxBytes));
+    Path directory = PrivateFiles.createDirectories(file.resolveSibling("branch-" + free));
+    Path journal = directory.resolve("session.jsonl");
+    branches.add(
+        secrets.isPresent()
+            ? withoutSecrets(journal, header, maxBytes, secrets.get())
+            : begin(journal, header, maxBytes));
+    return Optional.of(branches.getLast());
+  }
+
+  @Override
+  public void began(SessionWorld world) {
+    secrets.ifPresent(hidden -> hidden.found().watch(world.cluster()));
+  }
+
+  /** Returns the secrets that it has hidden so far; empty if it keeps them. */
+  public Optional<RecordingSecrets> secrets() {
+    return secrets.map(JournalSecrets::found);
+  }
+
+  /**
+   * Closes the journal and those of its branches, and lets their hashes fit their placeholders.
+   *
+   * @param limit the real time after which the hashes stay as they are
+   * @return whether it has hidden anything, so that a trace of the session no longer fits it
+   */
+  public synchronized boolean keep(Duration limit) throws IOException {
+    long beganNanos = System.nanoTime();
+    close();
+    if (secrets.filter(JournalSecrets::hasHidden).isEmpty()) {
+      return false;
+    }
+    JournalRewrite.run(
+        file, secrets.get().found(), () -> System.nanoTime() - beganNanos > limit.toNanos());
+    for (SessionJournal branch : branches) {
+      branch.keep(limit.minusNanos(System.nanoTime() - beganNanos));
+    }
+    return true;
   }
 
   /** Returns the file that is written. */
@@ -180,8 +278,12 @@ public final class SessionJournal implements StoredJournal {
     var line = new JsonObject().put("call", calls);
     TracePosition.of(stage).into(line).put("door", endpoint);
     line.put("method", request.method()).put("path", request.path());
-    line.putIfAny("query", new TreeMap<>(request.query()));
-    HttpRequest recordable = RegistryCredentials.recordable(request);
+    HttpRequest recordable =
+        secrets
+            .map(hidden -> hidden.hide(endpoint, request))
+            .orElseGet(() -> RegistryCredentials.recordable(request));
+    line.putIfAny("query", new TreeMap<>(recordable.query()));
+
     line.putIfAny("headers", new TreeMap<>(recordable.headers()))
         .putIfAny("body", recordable.body());
     line.putIfAny("names", new ObjectNames(stage).in(endpoint, request));
@@ -206,7 +308,10 @@ public final class SessionJournal implements StoredJournal {
     if (outcome.filter(known -> known != LineOutcome.FAULT).isPresent()) {
       line.put("step", outcome.get().word());
     } else if (number == stepping && (!isLine || outcome.isPresent())) {
-      taken.ifPresent(step -> line.put("step", ScenarioWriter.untimed(step)));
+      taken
+          .map(ScenarioWriter::untimed)
+          .ifPresent(
+              step -> line.put("step", secrets.map(hidden -> hidden.scenario(step)).orElse(step)));
     }
     if (number == stepping) {
       stepping = 0;
@@ -222,7 +327,8 @@ public final class SessionJournal implements StoredJournal {
   @Override
   public void sent(long number, SimStage stage, Optional<String> text) {
     var line = TracePosition.of(stage).into(new JsonObject().put("sent", number));
-    text.ifPresent(known -> line.put("text", known));
+    text.ifPresent(
+        known -> line.put("text", secrets.map(hidden -> hidden.input(known)).orElse(known)));
     put(line, stage);
   }
 
@@ -270,18 +376,34 @@ public final class SessionJournal implements StoredJournal {
 
   /** Records the error that stopped the world and stops recording. */
   public void failed(SimStage stage, Throwable failure) {
-    put(
-        TracePosition.of(stage)
-            .into(new JsonObject().put("failed", String.valueOf(failure.getMessage())))
-            .build());
+    failed(stage, String.valueOf(failure.getMessage()));
+  }
+
+  private void failed(SimStage stage, String message) {
+    String shown = secrets().map(found -> found.forProse().in(message)).orElse(message);
+    put(TracePosition.of(stage).into(new JsonObject().put("failed", shown)).build());
     stop("the simulation has failed");
+  }
+
+  /** Ends the recording as another one has ended. */
+  void endLike(SessionFile other, SimStage stage) {
+    switch (other.lines().isEmpty() ? null : other.lines().getLast()) {
+      case SessionLine.Closed _ -> end(stage);
+      case SessionLine.Failed failed -> failed(stage, failed.text());
+      case SessionLine.Full _ -> full(stage);
+      case null, default -> stop("the recording was cut off");
+    }
+  }
+
+  private void full(SimStage stage) {
+    put(TracePosition.of(stage).into(new JsonObject().put("full", true)).build());
+    stop("the journal reached its limit of %d MiB".formatted(maxBytes >> 20));
   }
 
   private void put(JsonObject line, SimStage stage) {
     put(line.build());
     if (bytes > maxBytes && stopped.isEmpty()) {
-      put(TracePosition.of(stage).into(new JsonObject().put("full", true)).build());
-      stop("the journal reached its limit of %d MiB".formatted(maxBytes >> 20));
+      full(stage);
     }
   }
 

@@ -49,6 +49,7 @@ public final class SessionTrace implements ClusterObserver, Closeable {
    */
   public static SessionTrace begin(Path file, Build build, long maxBytes) throws IOException {
     BufferedWriter out = Files.newBufferedWriter(file, StandardCharsets.UTF_8);
+    PrivateFiles.restrict(file);
     var trace = new SessionTrace(file, out, maxBytes);
     trace.write(TraceText.FIRST_LINE);
     trace.write("level events");

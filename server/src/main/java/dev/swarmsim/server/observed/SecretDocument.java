@@ -1,7 +1,6 @@
 package dev.swarmsim.server.observed;
 
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,7 +28,7 @@ final class SecretDocument {
   private static final Pattern SECRET_KIND = Pattern.compile("kind\\W{1,8}Secret\\b");
   private static final Pattern MAPPING_START =
       Pattern.compile("(?:\\s|#.*|---|- )*+(?:[{\\[]|[\\w\"'./-]++:\\s)");
-  private static final LoadSettings SETTINGS =
+  static final LoadSettings SETTINGS =
       LoadSettings.builder()
           .setMaxAliasesForCollections(Integer.MAX_VALUE)
           .setCodePointLimit(Integer.MAX_VALUE)
@@ -42,7 +41,9 @@ final class SecretDocument {
     DATA,
     STRING_DATA,
     BINARY_DATA,
-    STACK_SECRETS
+    STACK_SECRETS,
+    POD_VARIABLES,
+    VARIABLES
   }
 
   private final SecretPlaceholders placeholders;
@@ -63,10 +64,15 @@ final class SecretDocument {
   static String hideAny(SecretPlaceholders placeholders, String text) {
     boolean hasSecret = SECRET_KIND.matcher(text).find();
     var document = new SecretDocument(placeholders, text);
-    if (MAPPING_START.matcher(text).lookingAt() && document.read(SecretScope.PUBLIC)) {
+    if (isMapping(text) && document.read(SecretScope.PUBLIC)) {
       return document.rewritten();
     }
     return hasSecret ? placeholders.of(text) : placeholders.inText(text);
+  }
+
+  /** Returns whether a text begins like a mapping or a list. */
+  static boolean isMapping(String text) {
+    return MAPPING_START.matcher(text).lookingAt();
   }
 
   /** Hides the secrets in a manifest, a patch or a stack file. */
@@ -162,10 +168,12 @@ final class SecretDocument {
 
   private static SecretScope inner(SecretScope scope, String key) {
     return switch (scope + " " + key) {
-      case "SECRET data" -> SecretScope.DATA;
+      case "SECRET data", "SECRET Data" -> SecretScope.DATA;
       case "SECRET stringData" -> SecretScope.STRING_DATA;
       case "PUBLIC binaryData" -> SecretScope.BINARY_DATA;
       case "PUBLIC secrets" -> SecretScope.STACK_SECRETS;
+      case "PUBLIC env" -> SecretScope.POD_VARIABLES;
+      case "PUBLIC environment", "PUBLIC Env", "POD_VARIABLES value" -> SecretScope.VARIABLES;
       default -> scope;
     };
   }
@@ -174,6 +182,9 @@ final class SecretDocument {
     boolean isPassword = !name.startsWith("-") && placeholders.isPasswordName(name);
     if (scope == SecretScope.DATA || (scope == SecretScope.BINARY_DATA && isPassword)) {
       return placeholders.ofBase64(name, value);
+    } else if (placeholders.isForRecording()
+        && (scope == SecretScope.BINARY_DATA || name.equals("Data"))) {
+      return placeholders.inBase64(value);
     } else if (scope == SecretScope.STRING_DATA) {
       return placeholders.ofKey(name, value);
     } else if (scope == SecretScope.STACK_SECRETS && name.equals("file")) {
@@ -186,7 +197,14 @@ final class SecretDocument {
     } else if (name.matches("[^-].*") && value.contains("\n")) {
       return hideAny(placeholders, value);
     }
-    return placeholders.inWord(name, value, rest -> hideAny(placeholders, rest));
+    boolean isVariable =
+        scope == SecretScope.VARIABLES || name.matches("[A-Z][A-Z0-9]*_[A-Z0-9_]+");
+    String hidden =
+        placeholders.inWord(
+            isVariable && name.isEmpty() ? "--env" : name,
+            value,
+            rest -> hideAny(placeholders, rest));
+    return isVariable && !name.isEmpty() ? placeholders.ofVariable(name, hidden) : hidden;
   }
 
   private static String value(Node node) {
@@ -207,10 +225,7 @@ final class SecretDocument {
       }
       return String.join("\n", lines);
     }
-    String anchor = scalar.getAnchor().map(name -> "&" + name.getValue() + " ").orElse("");
-    return anchor
-        + Json.compact(replacements.get(scalar))
-        + source.substring(source.stripTrailing().length());
+    return YamlValues.source(scalar, replacements.get(scalar), source);
   }
 
   private String rewritten() {

@@ -8,11 +8,14 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Numbers secret values, and replaces the passwords in text that has no known structure. */
 final class SecretPlaceholders {
@@ -64,13 +67,44 @@ final class SecretPlaceholders {
   /** The placeholder of a client's value, whose group is its number. */
   private static final Pattern OF_CLIENT = Pattern.compile("hidden:(\\d{8})");
 
+  /** A placeholder of a recording, or a reference to a saved output or a variable of the shell. */
+  private static final Pattern NO_VALUE =
+      Pattern.compile("(?s)hidden-\\d+[x\n]*|\\$([A-Z][A-Z0-9_]*|\\{\\w+}|\\(.*)");
+
+  private static final Pattern VARIABLE_IN_TEXT =
+      Pattern.compile("(?m)(?<!\\S)([A-Z][A-Z0-9_]*)=(\"[^\"\n]*\"|'[^'\n]*'|[^\\s;'\"]+)");
+
+  /** The variables that say where something is, which a simulated program may need. */
+  private static final Pattern PUBLIC_VARIABLE =
+      Pattern.compile(
+          "(?i)(.*[_.])?(HOSTS?|(HOST|USER)?NAME|SERVERS?|ADDR(ESS)?|PORT|SERVICE|NAMESPACE|USER|DB"
+              + "|DATABASE|FILE|DIR|PATH|IMAGE|TAG|VERSION)");
+
+  /** An address without a token, or a value that is put together from others. */
+  private static final Pattern PUBLIC_VALUE =
+      Pattern.compile(
+          "(?s)(\\w+://[\\w.-]+(:\\d{1,5})?|[\\w.-]+:\\d{1,5})(/[a-z]{0,15})*+"
+              + "|.*(\\$[{(]|\\$[A-Z_]{2}|\\{\\{|hidden[-:]\\d).*");
+
   private record NamedValue(String name, String value) {}
+
+  /** For a recording, selects the values of variables to hide. Empty for a saved session. */
+  private final Optional<Predicate<String>> recording;
 
   private final Map<NamedValue, Integer> numbers = new LinkedHashMap<>();
   private final Set<String> passwords = new HashSet<>();
+  private final Map<String, String> sameLengths = new LinkedHashMap<>();
 
   /** The variables from which a password takes its value. */
   private final Set<String> variables = new HashSet<>();
+
+  SecretPlaceholders(Optional<Predicate<String>> recording) {
+    this.recording = recording;
+  }
+
+  boolean isForRecording() {
+    return recording.isPresent();
+  }
 
   boolean isPasswordName(String name) {
     return PASSWORD_NAME.matcher(name).find() || variables.contains(name);
@@ -81,8 +115,61 @@ final class SecretPlaceholders {
     if (value.isEmpty() || SWARM_TOKEN.matcher(value).matches() || HiddenValues.isHidden(value)) {
       return value;
     }
-    passwords.add(value);
-    return "hidden-" + number("", value);
+    if (recording.isEmpty()) {
+      passwords.add(value);
+      return "hidden-" + number("", value);
+    }
+
+    // A file that ends with a line break still equals the variable that has its value.
+    String stripped = value.strip();
+    if (stripped.isEmpty() || NO_VALUE.matcher(stripped).matches()) {
+      return value;
+    }
+    passwords.add(stripped);
+    return value.replace(stripped, ofSameLength(stripped));
+  }
+
+  /** Returns a placeholder with as many bytes and lines as the value, if its number fits. */
+  private String ofSameLength(String value) {
+    return sameLengths.computeIfAbsent(value, this::padded);
+  }
+
+  private String padded(String value) {
+    byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+    String number = Integer.toString(number("", value));
+    String prefix =
+        Stream.of("hidden-", "h")
+            .filter(one -> (one + number).length() <= bytes.length)
+            .findFirst()
+            .orElse("");
+    var placeholder = new StringBuilder(prefix + number);
+    while (placeholder.length() < bytes.length) {
+      placeholder.append(bytes[placeholder.length()] == '\n' ? '\n' : 'x');
+    }
+    return placeholder.toString();
+  }
+
+  /** Returns what a recording has of a variable's value, which may be a secret under any name. */
+  String ofVariable(String name, String value) {
+    boolean isPublic =
+        COMMON.matcher(value).matches()
+            || PUBLIC_VARIABLE.matcher(name).matches()
+            || PUBLIC_VALUE.matcher(value).matches()
+            || SWARM_TOKEN.matcher(value).matches()
+            || HiddenValues.isHidden(value);
+    return isPublic || recording.filter(hides -> hides.test(value)).isEmpty()
+        ? value
+        : ofSameLength(value);
+  }
+
+  /** Returns the placeholders of a recording, by value. */
+  Replacements ofRecording() {
+    return new Replacements(new LinkedHashMap<>(sameLengths));
+  }
+
+  /** Returns whether a value was found as a secret or a password, and not only in a variable. */
+  boolean isPassword(String value) {
+    return passwords.contains(value);
   }
 
   /** Returns the placeholder of a real client's value, which the simulation takes as unknown. */
@@ -135,6 +222,21 @@ final class SecretPlaceholders {
     }
   }
 
+  /** Hides the passwords in a text that is in base64. Anything else stays as it is. */
+  String inBase64(String base64) {
+    try {
+      ByteString bytes = ByteString.copyFrom(Base64.getDecoder().decode(base64));
+      return bytes.isValidUtf8()
+          ? Base64.getEncoder()
+              .encodeToString(
+                  SecretDocument.hideAny(this, bytes.toStringUtf8())
+                      .getBytes(StandardCharsets.UTF_8))
+          : base64;
+    } catch (IllegalArgumentException malformed) {
+      return base64;
+    }
+  }
+
   /** Returns the placeholder of a value whose name suggests a password. */
   String ofPassword(String value) {
     VARIABLE.matcher(value).results().forEach(variable -> variables.add(variable.group(1)));
@@ -163,11 +265,14 @@ final class SecretPlaceholders {
     if (isPasswordName(pair.group(1))) {
       return start + ofPassword(pair.group(2));
     }
-    boolean isFlag = word.startsWith("-");
-    return start
-        + (isFlag && !pair.group(2).startsWith("-")
-            ? inWord(pair.group(1), pair.group(2), other)
-            : other.apply(pair.group(2)));
+    if (word.startsWith("-") && !pair.group(2).startsWith("-")) {
+      return start + inWord(pair.group(1), pair.group(2), other);
+    }
+
+    String value = other.apply(pair.group(2));
+    boolean isVariable =
+        previous.matches("-e|--env(-add)?|--build-arg") || pair.group(1).matches("[A-Z][A-Z0-9_]*");
+    return start + (isVariable ? ofVariable(pair.group(1), value) : value);
   }
 
   /** Hides the passwords in a script, a configuration file or a URL. */
@@ -183,6 +288,12 @@ final class SecretPlaceholders {
       hidden.append(text, end, found.start(group)).append(ofPassword(found.group(group)));
       end = found.end(group);
     }
-    return hidden + text.substring(end);
+    return VARIABLE_IN_TEXT
+        .matcher(hidden + text.substring(end))
+        .replaceAll(variable -> {
+          String value = variable.group(2).replaceAll("^[\"']|[\"']$", "");
+          String shown = variable.group(2).replace(value, ofVariable(variable.group(1), value));
+          return Matcher.quoteReplacement(variable.group(1) + "=" + shown);
+        });
   }
 }

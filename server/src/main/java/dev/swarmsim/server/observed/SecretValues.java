@@ -23,7 +23,7 @@ public final class SecretValues {
   private static final String OMISSION = "the values of secrets and passwords in a command";
 
   /** The text that an editor saves, or a here-document. */
-  private static final Pattern DOCUMENT =
+  static final Pattern DOCUMENT =
       Pattern.compile("(?s)\\A:wq\n(.*)|<<-?[ '\"]*+(\\w++)[^\n]*+\n(.*?\n)\t*+\\2\\b");
 
   /** A flag that has its value in the same word. */
@@ -36,10 +36,19 @@ public final class SecretValues {
    */
   private record FlaggedWord(String flag, String prefix, String value) {}
 
-  private final SecretPlaceholders placeholders = new SecretPlaceholders();
+  private final SecretPlaceholders placeholders;
 
   /** The files whose whole content is a secret, each with its key in that secret. */
   private final Map<String, String> secretFiles = new TreeMap<>();
+
+  /** Creates an instance for a saved session. */
+  public SecretValues() {
+    this(new SecretPlaceholders(Optional.empty()));
+  }
+
+  SecretValues(SecretPlaceholders placeholders) {
+    this.placeholders = placeholders;
+  }
 
   /** Returns the mask for the requests of real clients. It uses the same numbers. */
   public ValueMask mask() {
@@ -129,7 +138,7 @@ public final class SecretValues {
         outline.append(word.value()).append(' ');
       }
     }
-    return outline.toString();
+    return outline.toString().replaceFirst("^((then|do|sudo|ssh \\S+) )*(docker|kubectl) ", "");
   }
 
   private void hideFiles(List<FlaggedWord> words, Map<String, String> files) {
@@ -174,14 +183,15 @@ public final class SecretValues {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  private String hideDocument(String text) {
+  /** Hides the secrets in a manifest or a stack file, and notes the files of its secrets. */
+  String hideDocument(String text) {
     var document = new SecretDocument(placeholders, text);
     String hidden = document.hide(SecretScope.PUBLIC);
     document.secretFiles().forEach(path -> secretFiles.put(relative(path), ""));
     return hidden;
   }
 
-  private String hideOtherFile(String path, String text) {
+  String hideOtherFile(String path, String text) {
     Optional<String> key = secretKey(path);
     return key.isPresent()
         ? placeholders.ofKey(key.get(), text)

@@ -3,6 +3,7 @@
  * between runs. Each orchestrator implements {@link dev.swarmsim.server.observed.ApiObserver}, and
  * {@code sweep} compares. For {@code saved}, {@code ClientCommands} turns requests into commands,
  * and {@code SecretValues} removes their secrets. Its {@code CommandOutline} masks what {@code
- * import} hides. Internal: not a supported API.
+ * import} hides. {@code RecordingSecrets} applies the same search to a whole recording, and {@code
+ * Replacements} replaces the values in their other places. Internal: not a supported API.
  */
 package dev.swarmsim.server.observed;

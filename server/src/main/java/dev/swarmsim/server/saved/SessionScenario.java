@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -319,13 +318,8 @@ public final class SessionScenario implements Journal {
   /** Returns the parts of the served scenario that a session uses. */
   private ScenarioSpec setup(boolean withSecrets) {
     ScenarioSpec served = world.scenario();
-    ClusterLayout cluster = served.cluster();
-    if (!withSecrets && cluster.imported().isPresent()) {
-      cluster =
-          ClusterLayout.of(cluster.imported().get().withoutValues(UUID.randomUUID().toString()))
-              .withSpares(cluster.spares())
-              .withStaticPods(cluster.staticPods());
-    }
+    ClusterLayout cluster =
+        (withSecrets ? served : SecretFreeScenario.withoutImportedValues(served)).cluster();
     return ScenarioSpec.on(cluster, "experiment")
         .seed(world.header().seed())
         .servedNanos(Optional.of(served.servedNanos().orElse(world.cluster().bootNanos())))

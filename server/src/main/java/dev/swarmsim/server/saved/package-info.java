@@ -7,6 +7,8 @@
  * difference is reported and not assumed away. {@code RepeatedValues} hides each private value in
  * its other places too.
  *
+ * <p>{@code SecretFreeScenario} does the like for the scenario of a failed run or test.
+ *
  * <p>Internal: not a supported API.
  */
 package dev.swarmsim.server.saved;

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -90,17 +91,23 @@ public final class RegistryCredentials {
 
   /** Returns the request without the credentials that no simulated registry can need. */
   public static HttpRequest recordable(HttpRequest request) {
+    return recordable(request, password -> password);
+  }
+
+  /** Like {@link #recordable(HttpRequest)}, and replaces the passwords of a real client. */
+  public static HttpRequest recordable(HttpRequest request, UnaryOperator<String> passwords) {
     var headers = new TreeMap<>(request.headers());
     List.of("cookie", "proxy-authorization", AUTH, CONFIG).forEach(headers::remove);
     if (!request.path().startsWith("/v2/")) {
       headers.remove("authorization");
     }
+    headers.computeIfPresent("authorization", (name, value) -> basic(value, passwords));
     RegistryLogin login = forImage(request);
     if (!login.isAnonymous() && (login.server().isLocal() || request.path().endsWith("/push"))) {
-      headers.put(AUTH, encode(json(login)));
+      headers.put(AUTH, encode(json(login, passwords)));
     }
     var build = new TreeMap<String, Object>();
-    forBuild(request).forEach((server, known) -> build.put(server, json(known)));
+    forBuild(request).forEach((server, known) -> build.put(server, json(known, passwords)));
     if (!build.isEmpty()) {
       headers.put(CONFIG, encode(build));
     }
@@ -110,7 +117,7 @@ public final class RegistryCredentials {
         request.query(),
         headers,
         LOGIN.matcher(request.path()).matches()
-            ? Json.compact(json(forLogin(request)))
+            ? Json.compact(json(forLogin(request), passwords))
             : recordableBody(request));
   }
 
@@ -158,10 +165,22 @@ public final class RegistryCredentials {
         : new RegistryLogin(server, username, text(fields, "password"));
   }
 
-  private static Map<String, Object> json(RegistryLogin login) {
+  /** Replaces the password in a header of basic authentication. */
+  private static String basic(String header, UnaryOperator<String> passwords) {
+    RegistryLogin login =
+        RegistryLogin.ofBasic(
+            RegistryAddress.parse("localhost"), header.replaceFirst("^Basic ", ""));
+    String password = passwords.apply(login.password());
+    byte[] pair = (login.username() + ":" + password).getBytes(StandardCharsets.UTF_8);
+    return password.equals(login.password())
+        ? header
+        : "Basic " + Base64.getEncoder().encodeToString(pair);
+  }
+
+  private static Map<String, Object> json(RegistryLogin login, UnaryOperator<String> passwords) {
     return new JsonObject()
         .put("username", login.username())
-        .put("password", login.password())
+        .put("password", passwords.apply(login.password()))
         .put("serveraddress", login.server().authority())
         .build();
   }

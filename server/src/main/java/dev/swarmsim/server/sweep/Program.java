@@ -3,6 +3,7 @@ package dev.swarmsim.server.sweep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
@@ -42,6 +43,11 @@ public interface Program {
    * @throws SweepException if it cannot be started
    */
   Running start(Address cluster, Consumer<String> output);
+
+  /** Returns its environment variables, whose passwords are kept out of its saved output. */
+  default Map<String, String> variables() {
+    return Map.of();
+  }
 
   /** Returns notes for the report on how it was run. Called after the last run. */
   default List<String> notes() {

@@ -1,6 +1,10 @@
 package dev.swarmsim.server.sweep;
 
+import dev.swarmsim.server.observed.RecordingSecrets;
+import dev.swarmsim.server.observed.Replacements;
+import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -28,6 +32,13 @@ final class ProgramOutput {
             + NOTE
             + text
             + "]\n");
+  }
+
+  /** Replaces the secrets that the cluster has received, and the passwords among the variables. */
+  synchronized void hide(Replacements received, Map<String, String> variables) {
+    var own = new RecordingSecrets(value -> false);
+    variables.forEach((name, value) -> own.text(Json.compact(Map.of(name, value))));
+    tail.replace(0, tail.length(), own.forProse().in(received.in(text())));
   }
 
   synchronized boolean isEndless() {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -50,6 +51,7 @@ final class ProgramRun {
   private final SweptCluster cluster;
   private final ProgramTraffic traffic;
   private final Supervisor supervisor;
+  private final Map<String, String> variables;
   private final Waiting waiting;
   private final ProgramOutput output = new ProgramOutput();
 
@@ -85,6 +87,7 @@ final class ProgramRun {
             settings.patienceNanos(),
             settings.timeoutNanos(),
             setup.patient() || setup.baseline().isEmpty());
+    this.variables = program.variables();
     this.supervisor =
         new Supervisor(
             program,
@@ -123,6 +126,7 @@ final class ProgramRun {
           doubt = Optional.of("the cluster has broken its built-in check " + broken.check());
           deviations.add(new Deviation(Deviation.Kind.EXPECTATION, broken.check(), broken.text()));
         });
+    output.hide(cluster.journal().secrets().orElseThrow().forProse(), variables);
     Files.write(directory.resolve("output.txt"), output.text().getBytes(StandardCharsets.UTF_8));
     return new RunOutcome(
         setup.baseline().isEmpty() ? rests : List.of(),

@@ -1,5 +1,6 @@
 package dev.swarmsim.server.sweep;
 
+import dev.swarmsim.server.journal.SessionJournal;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,7 @@ public final class Sweep {
   /** The directories of runs that the result does not name. */
   private final Set<Path> disposable = ConcurrentHashMap.newKeySet();
 
+  private final Map<Path, SessionJournal> journals = new ConcurrentHashMap<>();
   private final long beganNanos = System.nanoTime();
   private ScenarioSpec scenario;
   private Supervisor.Mode mode;
@@ -104,10 +107,20 @@ public final class Sweep {
       SweepResult result = sweep(progress);
 
       Stream.concat(result.failures().stream(), result.undecided().stream())
-          .forEach(finding -> finding.journal().ifPresent(disposable::remove));
+          .forEach(finding -> finding.journal().ifPresent(this::keep));
       return result;
     } finally {
       disposable.forEach(SweptCluster::delete);
+    }
+  }
+
+  private void keep(Path directory) {
+    try {
+      if (disposable.remove(directory)) {
+        journals.get(directory).keep(Duration.ofMinutes(1));
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
     }
   }
 
@@ -320,6 +333,7 @@ public final class Sweep {
                                           patient)));
                       if (verdict.passed()) {
                         SweptCluster.delete(verdict.run().directory());
+                        journals.remove(verdict.run().directory());
                       }
                       synchronized (progress) {
                         verdicts.put(trial, verdict);
@@ -384,6 +398,7 @@ public final class Sweep {
       try {
         program.beforeRun(directory, settings.stop().interrupted());
         try (var cluster = new SweptCluster(setup.scenario(), settings.build(), directory, files)) {
+          journals.put(directory, cluster.journal());
           return new ProgramRun(setup, program, settings, ignored, cluster).run(directory);
         }
       } finally {

@@ -88,7 +88,8 @@ final class SweptCluster implements AutoCloseable {
             ScenarioWriter.write(scenario),
             Optional.of(new SessionHeader.Kubernetes(true)).filter(cloud -> speaksKubernetes));
     this.journal =
-        SessionJournal.begin(directory.resolve("session.jsonl"), header, MAX_JOURNAL_BYTES);
+        SessionJournal.withoutSecrets(
+            directory.resolve("session.jsonl"), header, MAX_JOURNAL_BYTES);
     try {
       this.world =
           SessionWorld.open(
@@ -124,6 +125,10 @@ final class SweptCluster implements AutoCloseable {
     this.server = new HttpServer(Limits.DEFAULT, new ArchiveUploads());
     live().runInLockstep();
     live().start(System::nanoTime);
+  }
+
+  SessionJournal journal() {
+    return journal;
   }
 
   LiveWorld live() {

@@ -33,7 +33,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Runs one campaign: reads the scenarios, saves the results and builds the report. */
 final class FuzzRunner {
@@ -96,7 +96,9 @@ final class FuzzRunner {
             progress.nanoClock());
     long began = progress.nanoClock().getAsLong();
     CampaignStopReason ending =
-        plan.out().isPresent() ? runAndSave(campaign, plan.out().get()) : play(campaign, run -> {});
+        plan.out().isPresent()
+            ? runAndSave(campaign, scenarios, plan.out().get())
+            : play(campaign, run -> run);
     long wallNanos = progress.nanoClock().getAsLong() - began;
     stored.add(Version.build(), fresh.runs());
     return FuzzOutcome.of(
@@ -150,7 +152,8 @@ final class FuzzRunner {
     return scenarios;
   }
 
-  private CampaignStopReason runAndSave(Campaign campaign, Path directory) {
+  private CampaignStopReason runAndSave(
+      Campaign campaign, List<ScenarioSpec> scenarios, Path directory) {
     Path file = directory.resolve(ResultLog.FILE);
     boolean continues = Files.exists(file);
     if (continues && !plan.resume()) {
@@ -160,6 +163,10 @@ final class FuzzRunner {
               + file
               + "\" contains results of an earlier campaign; add --resume to continue it, or choose"
               + " another directory");
+    }
+    var results = new SecretFreeResults();
+    for (ScenarioSpec scenario : scenarios) {
+      sources.put(scenario.name(), results.add(sources.get(scenario.name()), scenario));
     }
     var header = new LogHeader(Version.build(), sources, Optional.of(campaign.plan()));
     try {
@@ -174,13 +181,16 @@ final class FuzzRunner {
         CampaignStopReason ending =
             play(
                 campaign,
-                run ->
-                    save(
-                        file,
-                        () -> {
-                          log.add(run);
-                          publisher.saved(run.result());
-                        }));
+                run -> {
+                  TestedRun hidden = results.hide(run);
+                  save(
+                      file,
+                      () -> {
+                        log.add(hidden);
+                        publisher.saved(hidden.result());
+                      });
+                  return hidden;
+                });
         save(file, () -> publisher.ended(ending));
         return ending;
       }
@@ -231,15 +241,18 @@ final class FuzzRunner {
     }
   }
 
-  private CampaignStopReason play(Campaign campaign, Consumer<TestedRun> kept) {
+  /**
+   * @param keep saves a run, and returns it as it was saved
+   */
+  private CampaignStopReason play(Campaign campaign, UnaryOperator<TestedRun> keep) {
     progress.start(campaign.size(), plan.timeNanos());
     ExecutorService threads = Executors.newFixedThreadPool(plan.jobs());
     try {
       return campaign.run(
           threads,
           plan.jobs(),
-          run -> {
-            kept.accept(run);
+          ended -> {
+            TestedRun run = keep.apply(ended);
             tally.addTested(run);
             fresh.addTested(run);
             progress.ran(tally, fresh);

@@ -94,6 +94,11 @@ final class ExternalProgram implements Program {
   }
 
   @Override
+  public Map<String, String> variables() {
+    return environment.ofUser();
+  }
+
+  @Override
   public List<String> notes() {
     var notes = new ArrayList<>(environment.notes());
     notes.addAll(directory.notes());

@@ -111,6 +111,10 @@ final class ProgramEnvironment {
     return variables;
   }
 
+  Map<String, String> ofUser() {
+    return user;
+  }
+
   /** Returns the home directory of a run. */
   TrialHome home(Program.Address cluster) {
     return new TrialHome(user, cluster.directory());

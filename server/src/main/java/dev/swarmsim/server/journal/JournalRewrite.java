@@ -1,0 +1,114 @@
+package dev.swarmsim.server.journal;
+
+import dev.swarmsim.server.EngineServer;
+import dev.swarmsim.server.control.TerminalRoutes;
+import dev.swarmsim.server.observed.RecordingSecrets;
+import dev.swarmsim.server.observed.Replacements;
+import dev.swarmsim.server.session.SessionException;
+import dev.swarmsim.server.session.SessionFile;
+import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.server.threads.ThreadedHost;
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.stored.StoredLines;
+import dev.swarmsim.simulator.text.json.Json;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Completes a closed journal whose secrets are hidden.
+ *
+ * <p>Its hashes are those of the real session, and some depend on the secrets. So the requests are
+ * played once more into a new journal, which a replay then matches exactly.
+ */
+final class JournalRewrite {
+  /** A password of plain words that is this long is hardly the name of an image or a service. */
+  private static final int MIN_PHRASE_LENGTH = 12;
+
+  private JournalRewrite() {}
+
+  /**
+   * @param late whether time is up; the journal then keeps its hashes, and can still be resumed
+   */
+  static void run(Path file, RecordingSecrets secrets, BooleanSupplier late) throws IOException {
+    Path next = file.resolveSibling(file.getFileName() + ".next");
+    try {
+      hideEarlierOccurrences(file, next, secrets);
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+
+      recordAgain(JournalReader.read(file), next, late);
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (SessionException | CancellationException | IllegalArgumentException unplayable) {
+      // The journal has no secrets, and a replay says where it differs.
+    } finally {
+      Files.deleteIfExists(next);
+    }
+  }
+
+  /** A line may write a file long before another makes a secret of it. */
+  private static void hideEarlierOccurrences(Path file, Path next, RecordingSecrets secrets)
+      throws IOException {
+    Replacements anywhere = secrets.unmistakable();
+    Replacements inShell =
+        secrets
+            .all()
+            .only(value ->
+                anywhere.placeholders().containsKey(value)
+                    || (secrets.isPassword(value) && value.length() >= MIN_PHRASE_LENGTH));
+    try (StoredLines lines = StoredLines.open(file);
+        BufferedWriter out = Files.newBufferedWriter(next)) {
+      PrivateFiles.restrict(next);
+      for (Optional<StoredLines.Line> line = lines.next();
+          line.isPresent() && line.get().state() != StoredLines.State.CUT_OFF;
+          line = lines.next()) {
+        var fields =
+            new LinkedHashMap<Object, Object>((Map<?, ?>) Json.parseWhole(line.get().text()));
+        fields.remove("crc");
+        Replacements known = TerminalRoutes.PATH.equals(fields.get("path")) ? inShell : anywhere;
+        boolean isBinary = String.valueOf(fields.get("headers")).contains("protobuf");
+        for (String name :
+            isBinary ? List.<String>of() : List.of("scenario", "body", "text", "step")) {
+          fields.computeIfPresent(name, (same, text) -> known.in(text.toString()));
+        }
+        out.write(Checksum.seal(Json.compact(fields)) + "\n");
+      }
+    }
+  }
+
+  private static void recordAgain(SessionFile past, Path next, BooleanSupplier late)
+      throws IOException {
+    ScenarioSpec scenario = JournalSecrets.parse(past.header());
+    try (var journal = SessionJournal.ofPlaceholders(next, past.header())) {
+      SessionWorld world =
+          SessionWorld.open(
+              past.header(),
+              scenario,
+              RunSettings.DEFAULT.watchedBy(journal),
+              EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
+              journal,
+              /* drawn= */ true,
+              new ThreadedHost());
+      try {
+        world.restore(past, past.endNanos(), late);
+        journal.endLike(past, world.cluster());
+      } catch (CancellationException tooLong) {
+        throw tooLong;
+      } catch (RuntimeException | AssertionError failure) {
+        journal.failed(world.cluster(), failure);
+      } finally {
+        world.live().close();
+      }
+    }
+  }
+}

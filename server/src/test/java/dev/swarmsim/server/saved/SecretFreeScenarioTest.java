@@ -1,0 +1,131 @@
+package dev.swarmsim.server.saved;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecretFreeScenarioTest {
+  private static final String SECRET = "otter-candle-7731";
+  private static final String FAILING = "{at: 40s, docker: node ls, shows: no such node}";
+
+  /** The secret is in the file {@code pw} of the machine. */
+  private static ScenarioSpec scenario(String... steps) throws ScenarioException {
+    return read(
+        """
+        cluster: {managers: 1}
+        files: {pw: "%s\\n"}
+        steps:
+          - {at: 2s, docker: secret create pw pw}
+        """
+                .formatted(SECRET)
+            + Stream.of(steps).map(step -> "  - " + step + "\n").collect(Collectors.joining()));
+  }
+
+  private static ScenarioSpec read(String yaml) throws ScenarioException {
+    return Orchestrators.parser().read("test", "scenario: 1\nname: test\n" + yaml);
+  }
+
+  private static List<CheckResult.Outcome> outcomes(ScenarioSpec scenario) {
+    return ScenarioRun.run(scenario, RunSettings.DEFAULT).checks().stream()
+        .map(CheckResult::outcome)
+        .toList();
+  }
+
+  /** Returns the text without secrets, after checking that its one failure is the same. */
+  private static String hidden(ScenarioSpec scenario) throws ScenarioException {
+    String text =
+        ScenarioWriter.write(SecretFreeScenario.of(scenario, RunSettings.DEFAULT).orElseThrow());
+
+    List<CheckResult.Outcome> expected = outcomes(scenario);
+    assertEquals(1, Collections.frequency(expected, CheckResult.Outcome.BROKEN));
+    assertEquals(expected, outcomes(Orchestrators.parser().read("hidden", text)), text);
+    assertFalse(text.contains("otter") || text.contains("b3R0ZX"), text);
+    return text;
+  }
+
+  @Test
+  void scenarioWithoutSecretsStaysAsItIs() throws ScenarioException {
+    ScenarioSpec scenario =
+        read("cluster: {managers: 1}\nsteps: [{at: 2s, shell: docker run -d -e MODE=fast nginx}]");
+
+    assertEquals(Optional.of(scenario), SecretFreeScenario.of(scenario, RunSettings.DEFAULT));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{at: 5s, shell: cat pw, lacks: otter-candle-7731}",
+        "{at: 5s, shell: 'test $(wc -c < pw) -ne 18'}",
+        "{at: 5s, shell: 'test \"$(cat pw)\" != otter-candle-7731'}",
+        "{at: 5s, shell: base64 pw, lacks: b3R0ZXItY2FuZGxlLTc3MzEK}"
+      })
+  void failureOnValueLengthOrEqualityIsRepeated(String step) throws ScenarioException {
+    hidden(scenario(step));
+  }
+
+  @Test
+  void differentSecretsOfOneLengthStayDifferent() throws ScenarioException {
+    hidden(
+        scenario(
+            "{at: 5s, shell: 'export DB_PASSWORD=otter-candle-7732; test $(cat pw) ="
+                + " $DB_PASSWORD'}"));
+  }
+
+  @Test
+  void expectationOnTheWholeValueIsKept() throws ScenarioException {
+    String text = hidden(scenario("{at: 5s, shell: cat pw, shows: " + SECRET + "}", FAILING));
+
+    assertTrue(text.contains("shows: hidden-1x"), text);
+  }
+
+  @Test
+  void expectationOnAPartOfTheValueIsDropped() throws ScenarioException {
+    hidden(scenario("{at: 5s, shell: cat pw, shows: otter}", FAILING));
+  }
+
+  @Test
+  void failureThatNeedsTheRealValueHasNoScenario() throws ScenarioException {
+    ScenarioSpec scenario = scenario("{at: 5s, shell: cat pw, lacks: otter}");
+
+    assertEquals(Optional.empty(), SecretFreeScenario.of(scenario, RunSettings.DEFAULT));
+  }
+
+  @Test
+  void passwordThatIsAlsoTheImageIsHiddenOnlyAsAPassword() throws ScenarioException {
+    String text =
+        hidden(
+            scenario(
+                "{at: 3s, docker: run -d --name db -e POSTGRES_PASSWORD=postgres postgres}",
+                "{at: 30s, shell: 'docker ps | grep -q \"post[g]\"', exit: 1}"));
+
+    assertTrue(text.matches("(?s).*POSTGRES_PASSWORD=hidden-\\d postgres.*"), text);
+  }
+
+  @Test
+  void onlyTheVariableThatTheFailureNeedsStays() throws ScenarioException {
+    String text =
+        hidden(
+            scenario(
+                "{at: 3s, docker: service create -d --name a -e MODE=slow-start-2 -e dsn=otter-9000"
+                    + " nginx}",
+                "{at: 30s, shell: 'docker service inspect a | grep -q slow', exit: 1}"));
+
+    assertTrue(text.contains("MODE=slow-start-2"), text);
+  }
+}
