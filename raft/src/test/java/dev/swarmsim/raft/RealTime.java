@@ -12,13 +12,16 @@ public final class RealTime {
   public static final int TIMEOUT_MILLIS = TIMEOUT_SECONDS * 1000;
   public static final Duration TIMEOUT = Duration.ofSeconds(TIMEOUT_SECONDS);
 
-  /** Links that never time out in a test. By default, a stall of 2 s closes a connection. */
+  /**
+   * Links that never time out in a test. By default, a stall of 2 s closes a connection, and a sole
+   * founder waits for a back-off of 3 s.
+   */
   public static final LinkConfig LINKS =
       new LinkConfig(
           TimeUnit.HOURS.toNanos(1),
           TimeUnit.HOURS.toNanos(1),
           LinkConfig.DEFAULT.backOffMinNanos(),
-          LinkConfig.DEFAULT.backOffMaxNanos(),
+          LinkConfig.DEFAULT.backOffMinNanos(),
           LinkConfig.DEFAULT.queueLimit());
 
   private RealTime() {}

@@ -9,6 +9,7 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.host.CannotListenException;
+import dev.swarmsim.raft.host.LostLogException;
 import dev.swarmsim.raft.host.RaftMetrics;
 import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.Rescue;
@@ -168,7 +169,7 @@ public final class RaftNodeCommand extends CliCommand {
       return node;
     } catch (IllegalArgumentException | CannotListenException e) {
       throw new UserErrorException(ExitCode.USAGE, e.getMessage());
-    } catch (DiskException | CorruptLogException e) {
+    } catch (DiskException | CorruptLogException | LostLogException e) {
       throw new UserErrorException(ExitCode.CHECK_FAILED, e.getMessage());
     }
   }

@@ -40,7 +40,7 @@ class WalCommandTest {
         1@2 command(3 bytes)
         log-00000000000000000001.wal 49 11 ok #2 entries=1: 2@2 command(3 bytes)
         recovery would accept this: 1 segments, 2 records; term 2, vote 1, commit 0, snapshot \
-        none, last entry 2
+        none, last entry 2 of term 2
         """,
         result.out());
     assertEquals(result.out(), shell.type("wal", member.resolve("raft").toString()).out());

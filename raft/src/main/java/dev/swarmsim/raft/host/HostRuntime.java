@@ -42,7 +42,7 @@ public interface HostRuntime {
   /** Runs a task that blocks, and so must not run on the event loop. */
   void executeBlocking(Runnable task);
 
-  /** Returns the source of election timeouts. */
+  /** Returns the source of election timeouts, and of a new directory's id. */
   RandomGenerator random();
 
   /** Called with the recovered state, before the first step. */

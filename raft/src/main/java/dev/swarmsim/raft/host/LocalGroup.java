@@ -5,6 +5,7 @@ import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.transport.LinkConfig;
 import dev.swarmsim.raft.transport.TcpWiring;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +30,15 @@ import java.util.function.Supplier;
 public final class LocalGroup implements AutoCloseable {
   private static final String CLUSTER = "local";
   private static final int ATTEMPTS = 3;
+
+  /** Without a growing back-off, for which a sole founder would wait. */
+  private static final LinkConfig LINKS =
+      new LinkConfig(
+          LinkConfig.DEFAULT.connectNanos(),
+          LinkConfig.DEFAULT.answerNanos(),
+          LinkConfig.DEFAULT.backOffMinNanos(),
+          LinkConfig.DEFAULT.backOffMinNanos(),
+          LinkConfig.DEFAULT.queueLimit());
 
   private final TcpWiring wiring;
   private final List<RaftServer> members;
@@ -84,7 +94,10 @@ public final class LocalGroup implements AutoCloseable {
                 .<Storage>map(parent -> new Storage.Files(parent.resolve("member-" + member.id())))
                 .orElseGet(Storage.Memory::new);
         var options =
-            RaftServerOptions.founder(member.id(), CLUSTER, founders, storage).raft(config).build();
+            RaftServerOptions.founder(member.id(), CLUSTER, founders, storage)
+                .raft(config)
+                .links(LINKS)
+                .build();
         members.add(RaftServer.start(options, machines.get(), wiring.wiring()));
       }
     } catch (RuntimeException | Error e) {

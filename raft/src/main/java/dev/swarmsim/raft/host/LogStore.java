@@ -5,18 +5,25 @@ import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.LogPosition;
+import dev.swarmsim.raft.Member;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.raft.admission.Roster;
 import dev.swarmsim.raft.storage.Disk;
 import dev.swarmsim.raft.storage.FileDisk;
 import dev.swarmsim.raft.storage.HeapDisk;
+import dev.swarmsim.raft.storage.RosterFile;
 import dev.swarmsim.raft.storage.SerialDisk;
 import dev.swarmsim.raft.storage.SnapshotStore;
 import dev.swarmsim.raft.storage.WriteAheadLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /**
- * A member's log and snapshots. Without files, it discards the log and keeps snapshots in the heap.
+ * A member's log, snapshots and roster. Without files, it discards the log and keeps snapshots in
+ * the heap.
  */
 final class LogStore implements AutoCloseable {
   /** Log directory, relative to the member's disk. */
@@ -29,14 +36,17 @@ final class LogStore implements AutoCloseable {
 
   private final Disk disk;
   private final Optional<WriteAheadLog> log;
+  private final Optional<Roster> foundRoster;
 
   /** Dropped when it is taken, because its entries hold whole segments in memory. */
   private Optional<DurableState> found;
 
   private List<LogPosition> snapshotsBegun = new ArrayList<>();
 
-  private LogStore(Disk disk, Optional<WriteAheadLog> log, DurableState found) {
+  private LogStore(
+      Disk disk, Optional<WriteAheadLog> log, DurableState found, Optional<Roster> foundRoster) {
     this.disk = disk;
+    this.foundRoster = foundRoster;
     this.log = log;
     this.found = Optional.of(found);
   }
@@ -45,11 +55,16 @@ final class LogStore implements AutoCloseable {
    * Opens a member's storage and, for a new group, writes the initial membership.
    *
    * @throws IllegalArgumentException if the storage belongs to another member
+   * @throws LostLogException if the storage shows that the member has lost its log
    */
   static LogStore open(RaftServerOptions options) {
     return switch (options.storage()) {
       case Storage.Memory() ->
-          new LogStore(SerialDisk.of(new HeapDisk()), Optional.empty(), initialState(options));
+          new LogStore(
+              SerialDisk.of(new HeapDisk()),
+              Optional.empty(),
+              initialState(options),
+              Optional.empty());
       case Storage.Files(var directory) -> open(FileDisk.open(directory), options);
       case Storage.OnDisk(var disk) -> open(SerialDisk.of(disk), options);
     };
@@ -58,6 +73,8 @@ final class LogStore implements AutoCloseable {
   private static LogStore open(Disk disk, RaftServerOptions options) {
     try {
       OwnerMark.claim(disk, options.cluster(), options.id());
+      Optional<Roster> roster = RosterFile.read(disk);
+      roster.ifPresent(stored -> requireLog(disk, stored));
       long usual =
           disk instanceof FileDisk
               ? REAL_SEGMENT_BYTES
@@ -82,10 +99,21 @@ final class LogStore implements AutoCloseable {
                     1, Optional.of(found.hardState()), Optional.empty(), found.entries(), true));
         opened.log().sync();
       }
-      return new LogStore(disk, Optional.of(opened.log()), found);
+      return new LogStore(disk, Optional.of(opened.log()), found, roster);
     } catch (RuntimeException e) {
       disk.close();
       throw e;
+    }
+  }
+
+  /** Call it before the log is opened, which would begin a new one. */
+  private static void requireLog(Disk disk, Roster roster) {
+    MemberId self = roster.own().member();
+    if (!roster.admitted() && roster.contradicts(roster.own())) {
+      throw LostLogException.otherDirectory(self);
+    }
+    if (roster.admitted() && !WriteAheadLog.exists(disk, DIRECTORY)) {
+      throw LostLogException.deleted(self);
     }
   }
 
@@ -99,6 +127,39 @@ final class LogStore implements AutoCloseable {
     DurableState state = found.orElseThrow();
     found = Optional.empty();
     return state;
+  }
+
+  /** Returns the roster with which a member starts, and makes it durable. */
+  Roster startRoster(RaftNode raft, RandomGenerator random) {
+    Roster roster = foundRoster.orElseGet(() -> Roster.fresh(raft.id(), random));
+    if (!roster.admitted() && hasTakenPart(raft.term())) {
+      // Only a release before 0.7.0 takes part without being admitted.
+      List<MemberId> members = raft.configuration().members().stream().map(Member::id).toList();
+      roster = Roster.withoutIds(raft.id(), members);
+    }
+    if (durable()) {
+      // Also if it is unchanged: after a failed sync, it may have been read from a cache.
+      RosterFile.write(disk, roster);
+    }
+    return roster;
+  }
+
+  /** Returns whether a member in this term may have voted, or acknowledged an entry. */
+  static boolean hasTakenPart(long term) {
+    return term > 1;
+  }
+
+  /** Stores a roster, then runs {@code done} on the event loop. */
+  void write(Roster roster, Background thread, Runnable done) {
+    if (durable()) {
+      thread.run(() ->
+          () -> {
+            RosterFile.write(disk, roster);
+            return done;
+          });
+    } else {
+      done.run();
+    }
   }
 
   /** Outlines the recovered entries that stay on disk. Call it before the first write. */

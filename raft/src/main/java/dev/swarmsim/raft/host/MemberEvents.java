@@ -37,6 +37,9 @@ final class MemberEvents {
     CORRUPT_SNAPSHOT,
     DAMAGED_SNAPSHOT,
     LOG_FULL,
+    AWAITS_ADMISSION,
+    LOST_PEER,
+    FOREIGN_PEER,
     OUTDATED_PEER,
     UPGRADE_WAITS
   }
@@ -213,6 +216,25 @@ final class MemberEvents {
             .formatted(options.maxLogBytes()));
   }
 
+  void awaitsAdmission(List<MemberId> awaited) {
+    warn(
+        Warning.AWAITS_ADMISSION,
+        "has an empty directory, and takes no part until the others confirm that it is new; it waits for members %s"
+            .formatted(awaited));
+  }
+
+  void lostPeer(MemberId peer) {
+    warn(
+        Warning.LOST_PEER,
+        "rejects member %s, which has started with another directory than before".formatted(peer));
+  }
+
+  void foreignPeer(MemberId peer) {
+    warn(
+        Warning.FOREIGN_PEER,
+        "ignores member %s, whose log belongs to another group of the same name".formatted(peer));
+  }
+
   void outdatedPeer(MemberId peer) {
     warn(
         Warning.OUTDATED_PEER,
@@ -242,7 +264,9 @@ final class MemberEvents {
   }
 
   void failed(Throwable cause) {
-    options.logger().log(Level.ERROR, named("has stopped: " + cause.getMessage()), cause);
+    // The message of a lost log says all, and a stack trace would hide it.
+    Throwable traced = cause instanceof LostLogException ? null : cause;
+    options.logger().log(Level.ERROR, named("has stopped: " + cause.getMessage()), traced);
     metrics.failed(cause);
     metrics.memberStopped();
   }

@@ -10,6 +10,7 @@ import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.Snapshot;
+import dev.swarmsim.raft.admission.Roster;
 import dev.swarmsim.raft.storage.SnapshotStore;
 import dev.swarmsim.raft.transport.LoopAlarm;
 import dev.swarmsim.raft.transport.NettyTransport;
@@ -36,7 +37,8 @@ import java.util.concurrent.RejectedExecutionException;
  * <p>Only {@link #listen}, {@link #status}, {@link #reject} and {@link #stop} may be called from
  * other threads.
  */
-final class MemberHost implements EffectPump.Handler, Transport.Listener<VersionedCodec.Versioned> {
+final class MemberHost
+    implements EffectPump.Handler, AdmissionGate.Host, Transport.Listener<PeerMessage> {
   /** How often in an election timeout the member looks at its followers and its disk. */
   private static final int CHECKS_PER_TIMEOUT = 3;
 
@@ -61,7 +63,12 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   private final SnapshotReceiver receiver;
   private final StateMachineDriver application;
   private final PendingClientRequests requests;
-  private final NettyTransport<VersionedCodec.Versioned> transport;
+  private final AdmissionGate gate;
+
+  /** The state of a member that starts with an empty directory. */
+  private final Optional<DurableState> initialState;
+
+  private final NettyTransport<PeerMessage> transport;
 
   /**
    * Addresses of the other members, from the group's configuration or, for a member that is not in
@@ -161,24 +168,41 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
             wiring,
             new NettyTransport.Settings(
                 options.address(), options.cluster(), options.links(), options.maxFrameBytes()),
-            new VersionedCodec(),
+            new PeerCodec(),
             this,
             this::fail);
+    this.gate =
+        new AdmissionGate(
+            raft,
+            store.startRoster(raft, runtime.random()),
+            options.founders(),
+            foundingWaitNanos(),
+            this,
+            events);
+    this.initialState = gate.isOpen() ? Optional.empty() : Optional.of(found);
     membershipChanged(raft.configuration());
-    if (landmarks.isEmpty()) {
-      runtime.recovered(found);
-    } else {
+    if (!landmarks.isEmpty()) {
       runtime.recoveredPartly(found, () -> store.whole(found));
+    } else if (gate.isOpen()) {
+      runtime.recovered(found);
     }
     // Here and not on the event loop, because a logger's first line takes long.
     events.started(raft);
+  }
+
+  /** Returns the time in which a member that has lost contact with this one connects again. */
+  private long foundingWaitNanos() {
+    // Without a disk, every start of a sole founder is a new group.
+    return store.durable() || options.founders().voters().size() != 1
+        ? options.links().backOffMaxNanos() + options.electionTimeoutNanos()
+        : 0;
   }
 
   private Background background(HostRuntime.Task task) {
     return new Background(runtime.thread(task), this::onLoop, this::fail);
   }
 
-  /** Opens the port, then starts the Raft node. */
+  /** Opens the port, then starts the Raft node, or asks for its admission. */
   ChannelFuture listen() {
     return transport
         .listen()
@@ -219,7 +243,9 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   }
 
   private void submit(List<Request> batch) {
-    if (!stopped) {
+    if (!stopped && !gate.isOpen()) {
+      batch.forEach(request -> request.fail(new RaftException.NotLeader(Optional.empty())));
+    } else if (!stopped) {
       events.proposed(batch.size());
       stopOnError(() -> requests.take(leading ? admit(batch) : batch));
     }
@@ -242,20 +268,30 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   }
 
   @Override
-  public void received(String from, VersionedCodec.Versioned received) {
-    RaftEnvelope envelope = received.envelope();
-    if (stopped || !envelope.to().equals(options.id())) {
+  public void received(String from, PeerMessage received) {
+    if (stopped || !received.envelope().to().equals(options.id())) {
       return;
     }
-    addresses.putIfAbsent(envelope.from(), from);
-    stopOnError(() -> {
-      if (upgrade.accepts(envelope.from(), received.version())) {
-        dispatch(envelope.from(), envelope.message());
-      }
-    });
+    addresses.putIfAbsent(received.from(), from);
+    if (!gate.isOpen()) {
+      // It must ask voters that it does not know yet, or that have moved since the founding.
+      received
+          .introduction()
+          .filter(theirs -> theirs.roster().admitted())
+          .ifPresent(theirs -> noteAddresses(theirs.configuration()));
+    }
+    stopOnError(() -> gate.received(received));
+  }
+
+  @Override
+  public void deliver(PeerMessage received) {
+    if (!stopped && upgrade.accepts(received.from(), received.version())) {
+      dispatch(received.from(), received.message());
+    }
   }
 
   private void dispatch(MemberId from, Message message) {
+    LogAgreement.check(pump.raft(), from, message);
     links.received(from, message);
     if (message instanceof Message.SnapshotChunk chunk) {
       receiver.received(from, chunk);
@@ -263,26 +299,16 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
       sender.replied(from, reply);
     } else if (!(message instanceof Message.AppendRequest append) || limits.admits(append)) {
       pump.input(new Input.Received(from, message));
-      if (message instanceof Message.Heartbeat heartbeat) {
-        checkLogComplete(from, heartbeat);
-      } else if (message instanceof Message.AppendAccepted && !stopped) {
+      if (message instanceof Message.AppendAccepted && !stopped) {
         compactor.compactIfDue();
       }
     }
   }
 
-  /**
-   * Detects a lost log. The commit index in a heartbeat never exceeds what this member has
-   * acknowledged as durable, so a shorter log means that entries have disappeared from the disk.
-   *
-   * @throws LostLogException if the log ends before the commit index
-   */
-  private void checkLogComplete(MemberId from, Message.Heartbeat heartbeat) {
-    RaftNode raft = pump.raft();
-    boolean fromLeader = heartbeat.term() == raft.term() && raft.leader().equals(Optional.of(from));
-    if (fromLeader && heartbeat.commit() > raft.log().lastIndex()) {
-      throw new LostLogException(raft.id(), heartbeat.commit(), raft.log().lastIndex());
-    }
+  @Override
+  public void admitted() {
+    runtime.recovered(initialState.orElseThrow());
+    onAlarm();
   }
 
   @Override
@@ -301,7 +327,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
     whileRunning(() -> {
       events.unreachable(peer, transport.lastError(peer).orElse("the connection was closed"));
       for (Member member : pump.raft().configuration().members()) {
-        if (member.address().equals(peer)) {
+        if (gate.isOpen() && member.address().equals(peer)) {
           links.sentTo(member.id()).entriesLost();
           evictedSender.superseded(member.id());
           upgrade.disconnected(member.id());
@@ -312,7 +338,9 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   }
 
   private void onAlarm() {
-    whileRunning(() -> pump.input(new Input.Woken()));
+    if (gate.isOpen()) {
+      whileRunning(() -> pump.input(new Input.Woken()));
+    }
   }
 
   private void resumeBacklog() {
@@ -322,6 +350,7 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
 
   private void check() {
     checkAlarm.setNoLaterThan(nowNanos() + options.electionTimeoutNanos() / CHECKS_PER_TIMEOUT);
+    gate.poll();
     if (writeStartNanos != NOT_WRITING) {
       events.writeTakes(nowNanos() - writeStartNanos);
     }
@@ -351,6 +380,11 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   public void write(List<Effect.Persist> batch) {
     writeStartNanos = nowNanos();
     store.write(batch, logThread, () -> written(batch));
+  }
+
+  @Override
+  public void store(Roster roster, Runnable done) {
+    store.write(roster, logThread, done);
   }
 
   private void written(List<Effect.Persist> batch) {
@@ -390,11 +424,12 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
     }
   }
 
-  private void transmit(MemberId to, Message message) {
+  @Override
+  public void transmit(MemberId to, Message message) {
     String address = addresses.get(to);
     if (address != null) {
       var envelope = new RaftEnvelope(options.id(), to, message);
-      transport.send(address, new VersionedCodec.Versioned(envelope, upgrade.ownVersion()));
+      transport.send(address, gate.outgoing(envelope, upgrade.ownVersion()));
     }
   }
 
@@ -443,10 +478,14 @@ final class MemberHost implements EffectPump.Handler, Transport.Listener<Version
   }
 
   private void membershipChanged(Configuration configuration) {
+    noteAddresses(configuration);
+    publishStatus();
+  }
+
+  private void noteAddresses(Configuration configuration) {
     for (Member member : configuration.members()) {
       addresses.put(member.id(), member.address());
     }
-    publishStatus();
   }
 
   private Optional<Member> leader() {

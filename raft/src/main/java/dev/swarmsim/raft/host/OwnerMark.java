@@ -2,7 +2,7 @@ package dev.swarmsim.raft.host;
 
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.storage.Disk;
-import dev.swarmsim.raft.storage.DiskFile;
+import dev.swarmsim.raft.storage.SmallFile;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -13,7 +13,6 @@ final class OwnerMark {
   private static final String DIRECTORY = "owner";
   private static final String NAME = "name";
   private static final String PATH = DIRECTORY + "/" + NAME;
-  private static final String UNFINISHED = PATH + ".new";
 
   private OwnerMark() {}
 
@@ -25,7 +24,8 @@ final class OwnerMark {
   static void claim(Disk disk, String cluster, MemberId member) {
     String owner = "member %s of cluster \"%s\"".formatted(member, cluster);
     if (!disk.list(DIRECTORY).contains(NAME)) {
-      mark(disk, owner);
+      disk.createDirectory(DIRECTORY);
+      SmallFile.replace(disk, DIRECTORY, NAME, owner.getBytes(StandardCharsets.UTF_8));
       return;
     }
     String marked = new String(disk.read(PATH), StandardCharsets.UTF_8);
@@ -34,16 +34,5 @@ final class OwnerMark {
           "%s: the storage belongs to %s, not to %s; use this member's own directory, or delete the file if the directory is correct and the file is damaged"
               .formatted(PATH, marked, owner));
     }
-  }
-
-  private static void mark(Disk disk, String owner) {
-    disk.createDirectory(DIRECTORY);
-    try (DiskFile file = disk.open(UNFINISHED)) {
-      file.truncate(0); // A crash may have left one.
-      file.write(0, owner.getBytes(StandardCharsets.UTF_8));
-      file.sync();
-    }
-    disk.rename(UNFINISHED, PATH);
-    disk.syncDirectory(DIRECTORY);
   }
 }

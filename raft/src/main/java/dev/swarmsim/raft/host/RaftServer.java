@@ -60,6 +60,8 @@ public final class RaftServer implements AutoCloseable {
    *
    * @throws dev.swarmsim.raft.storage.DiskException if its files are unreadable or locked
    * @throws dev.swarmsim.raft.storage.CorruptLogException if the log is corrupt
+   * @throws LostLogException if its files show that it has lost its log. If only the other members
+   *     know that, it starts, and soon stops with this exception in its {@link #status}
    * @throws CannotListenException if the address is in use or not local
    * @throws IllegalArgumentException if the address is not {@code host:port}, or the storage
    *     belongs to another member, or the state machine is ahead of the log

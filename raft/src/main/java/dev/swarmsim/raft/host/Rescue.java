@@ -9,6 +9,7 @@ import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.storage.Disk;
 import dev.swarmsim.raft.storage.FileDisk;
+import dev.swarmsim.raft.storage.RosterFile;
 import dev.swarmsim.raft.storage.WriteAheadLog;
 import java.util.List;
 import java.util.Optional;
@@ -16,11 +17,11 @@ import java.util.Optional;
 /**
  * Recovery from permanent quorum loss: turns a surviving member into a single-member group.
  *
- * <p>This is an unsafe last resort outside the Raft protocol. Choose the survivor with the latest
- * term and longest log (see the {@code wal} command): entries committed without it are lost. All of
- * its entries are kept, even uncommitted ones, because some may have been acknowledged. Never
- * restart the other members with their old data, since they could still form a quorum of the old
- * group. Wipe their storage and add them with new ids.
+ * <p>This is an unsafe last resort outside the Raft protocol. Choose the survivor whose last entry
+ * has the latest term, and among those the longest log (see the {@code wal} command): entries
+ * committed without it are lost. All of its entries are kept, even uncommitted ones, because some
+ * may have been acknowledged. Never restart the other members with their old data, since they could
+ * still form a quorum of the old group. Wipe their storage and add them with new ids.
  */
 public final class Rescue {
   private Rescue() {}
@@ -73,7 +74,11 @@ public final class Rescue {
             WriteAheadLog.TOOL_CACHE_BYTES);
     try {
       DurableState found = opened.state();
-      if (found.equals(DurableState.EMPTY)) {
+      // A founder writes the initial membership before it knows whether it is new.
+      boolean onlyStarted =
+          !LogStore.hasTakenPart(found.hardState().term())
+              && RosterFile.read(disk).filter(roster -> !roster.admitted()).isPresent();
+      if (found.equals(DurableState.EMPTY) || onlyStarted) {
         throw new IllegalArgumentException(
             "found no log of member %s to recover from; check the directory".formatted(self.id()));
       }

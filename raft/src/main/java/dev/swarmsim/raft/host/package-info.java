@@ -14,7 +14,8 @@
  * {@link dev.swarmsim.raft.host.HostRuntime}. {@code LogLimits} bounds the log; {@code
  * EvictedEntrySender} and {@code ApplyBacklog} read what has left the heap. {@code FollowerLinks}
  * keeps track of what each follower was sent. {@code LogicUpgrade} delays new replicated logic
- * until all members have it.
+ * until all members have it. {@code AdmissionGate} and {@code LogAgreement} stop a member that has
+ * lost its log.
  *
  * <p>Supported API: {@code CannotListenException}, {@code FollowerLag}, {@code LocalGroup}, {@code
  * LostLogException}, {@code RaftException}, {@code RaftMetrics}, {@code RaftServer}, {@code

@@ -75,6 +75,11 @@ final class LogImage {
     return hardState;
   }
 
+  /** Returns the position of the last entry, which is never evicted, or else of the snapshot. */
+  LogPosition last() {
+    return tail.isEmpty() ? snapshot : tail.getLast().position();
+  }
+
   /** Returns the index of the last entry, or the snapshot's if there is none. */
   long lastIndex() {
     return tailIndex - 1 + tail.size();

@@ -24,7 +24,7 @@ public sealed interface Verdict {
    * @param records number of records to replay
    * @param hardState recovered term, vote and commit hint
    * @param snapshot position of the snapshot, or the origin if there is none
-   * @param lastIndex index of the last entry, or of the snapshot if no entry follows it
+   * @param last position of the last entry, or of the snapshot if no entry follows it
    * @param cutFile the newest segment, which is truncated if its tail is torn
    * @param cutOffset offset of the truncation
    * @param cutBytes bytes to truncate; 0 if the log ends cleanly
@@ -34,7 +34,7 @@ public sealed interface Verdict {
       long records,
       HardState hardState,
       LogPosition snapshot,
-      long lastIndex,
+      LogPosition last,
       String cutFile,
       long cutOffset,
       long cutBytes)
@@ -42,7 +42,7 @@ public sealed interface Verdict {
     @Override
     public String text() {
       String state =
-          "%d segments, %d records; term %d, vote %s, commit %d, snapshot %s, last entry %d"
+          "%d segments, %d records; term %d, vote %s, commit %d, snapshot %s, last entry %d of term %d"
               .formatted(
                   segments,
                   records,
@@ -50,7 +50,8 @@ public sealed interface Verdict {
                   hardState.vote().map(MemberId::toString).orElse("none"),
                   hardState.commit(),
                   snapshot.equals(LogPosition.ORIGIN) ? "none" : snapshot.toString(),
-                  lastIndex);
+                  last.index(),
+                  last.term());
       return cutBytes == 0
           ? "recovery would accept this: " + state
           : "recovery would cut %d torn bytes off %s at byte %d and accept the rest: %s"
@@ -101,7 +102,7 @@ public sealed interface Verdict {
         records,
         image.hardState(),
         image.snapshot(),
-        image.lastIndex(),
+        image.last(),
         last.name(),
         last.content().validBytes(),
         last.content().usedBytes() - last.content().validBytes());

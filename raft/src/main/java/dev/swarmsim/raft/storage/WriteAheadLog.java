@@ -101,6 +101,11 @@ public final class WriteAheadLog implements AutoCloseable {
         new SegmentWriter(disk, directory, options.segmentBytes(), reuses, image.stored());
   }
 
+  /** Returns whether a directory has a segment, as it does once a log was opened there. */
+  public static boolean exists(Disk disk, String directory) {
+    return disk.list(directory).stream().anyMatch(SegmentFormat::isName);
+  }
+
   /**
    * Opens and recovers the log in a directory, creating it if missing. Truncates a torn tail; the
    * recovered state is durable on return.

@@ -58,8 +58,9 @@ class LogicUpgradeTest {
   void memberWithTheOldLogicIsIgnoredAfterwards() throws Exception {
     start(1, sessions);
     start(2, new SessionMachine(new ListMachine()));
-    start(3, new SessionMachine(new ListMachine()));
+    RaftServer third = start(3, new SessionMachine(new ListMachine()));
     long session = open();
+    OptionsGroup.await(() -> third.status().appliedIndex() == session);
     OptionsGroup.await(() -> closes(session));
     group.stop(2);
     group.stop(3);
@@ -84,28 +85,32 @@ class LogicUpgradeTest {
 
   @Test
   void lateOldFounderGetsNoCommandUntilItIsUpgraded() throws Exception {
+    start(1, new SessionMachine(new ListMachine()));
+    foundWithAnOldMember();
+    group.stop(3);
+    // After its restart, member 1 knows no version of member 3.
+    group.stop(1);
     start(1, sessions);
-    start(2, new SessionMachine(new ListMachine()));
     leader = group.leader();
-    OptionsGroup.await(() -> leader.status().appliedIndex() == 2);
+    OptionsGroup.await(() -> leader.status().appliedIndex() == 3);
     group.stop(2);
     var result = leader.propose(new SessionCommand.Open().encode());
 
     RaftServer old = start(3, new ListMachine());
     OptionsGroup.await(() -> old.status().leader().isPresent());
     RaftServer second = start(2, new SessionMachine(new ListMachine()));
-    OptionsGroup.await(() -> result.isDone() && second.status().appliedIndex() > 2);
+    OptionsGroup.await(() -> result.isDone() && second.status().appliedIndex() > 3);
     group.stop(3);
 
-    // The founders, and at most the leader's no-op.
-    assertTrue(lastStoredIndex(3) <= 2);
+    // The founders, and at most the leader's two no-ops.
+    assertTrue(lastStoredIndex(3) <= 3);
     RaftServer upgraded = start(3, new SessionMachine(new ListMachine()));
-    OptionsGroup.await(() -> upgraded.status().appliedIndex() > 2);
+    OptionsGroup.await(() -> upgraded.status().appliedIndex() > 3);
   }
 
   private long lastStoredIndex(long id) {
     var disk = new ReadingDisk(directory.resolve(Long.toString(id)));
-    return ((Verdict.Accepted) Verdict.of(disk, LogStore.DIRECTORY)).lastIndex();
+    return ((Verdict.Accepted) Verdict.of(disk, LogStore.DIRECTORY)).last().index();
   }
 
   @Test
@@ -167,9 +172,19 @@ class LogicUpgradeTest {
         .join();
   }
 
-  /** Member 1 needs the old member's vote, and so knows its version before the first command. */
+  /** Starts the members 2 and 3, and waits until both have the leader's no-op. */
+  private void foundWithAnOldMember() throws Exception {
+    RaftServer second = start(2, new SessionMachine(new ListMachine()));
+    RaftServer old = start(3, new ListMachine());
+    OptionsGroup.await(() -> second.status().appliedIndex() == 2);
+    OptionsGroup.await(() -> old.status().appliedIndex() == 2);
+  }
+
+  /** A read needs the old member, so member 1 knows its version before the first command. */
   private long openWithAnOldMember() throws Exception {
-    start(3, new ListMachine());
+    foundWithAnOldMember();
+    group.stop(2);
+    group.leader().read(() -> 0).get();
     long session = open();
     RaftServer second = start(2, new SessionMachine(new ListMachine()));
     OptionsGroup.await(() -> second.status().appliedIndex() == session);

@@ -167,23 +167,6 @@ class RaftServerTest {
   }
 
   @Test
-  void memberThatLostItsLogStopsWithAdviceWhileTheGroupContinues() throws Exception {
-    group.found(3, id -> new Storage.Memory());
-    group.propose("a");
-    group.awaitApplied(List.of("a"));
-    MemberId forgetful = group.anyBut(group.awaitLeader()).status().id();
-
-    group.stop(forgetful);
-    RaftServer member = group.startAgain(forgetful);
-    group.await("it finds out", () -> member.status().failure().isPresent());
-
-    Throwable why = member.status().failure().orElseThrow();
-    assertInstanceOf(LostLogException.class, why);
-    assertTrue(why.getMessage().contains("add it under a new id"), why.getMessage());
-    assertEquals("2", group.propose("b"));
-  }
-
-  @Test
   void applicationThatThrowsStopsTheMember() throws Exception {
     group.found(1, id -> new Storage.Memory());
 

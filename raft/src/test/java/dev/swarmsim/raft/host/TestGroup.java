@@ -101,6 +101,18 @@ final class TestGroup implements AutoCloseable {
     return running.get(id);
   }
 
+  /** Starts one member again with its usual options, but on other storage. */
+  RaftServer startOn(MemberId id, Storage storage) {
+    RaftServerOptions usual = settings.get(id);
+    var self = new Member(id, usual.address(), "");
+    var options =
+        usual.founders().voters().isEmpty()
+            ? RaftServerOptions.joiner(self, CLUSTER, storage)
+            : RaftServerOptions.founder(id, CLUSTER, usual.founders(), storage);
+    start(options.raft(usual.raft()).links(usual.links()).build());
+    return running.get(id);
+  }
+
   List<RaftServer> members() {
     return List.copyOf(running.values());
   }

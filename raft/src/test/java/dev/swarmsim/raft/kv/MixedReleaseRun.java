@@ -36,17 +36,22 @@ final class MixedReleaseRun {
   public static void main(String[] arguments) throws Exception {
     String old = arguments[1] + File.pathSeparator;
     try (var nodes = new NodeProcesses(Path.of(arguments[0]), old)) {
-      new MixedReleaseRun(nodes).run(old, endsSessions(arguments[1]));
+      new MixedReleaseRun(nodes)
+          .run(
+              old,
+              has(arguments[1], SessionUpkeep.class.getName()),
+              has(arguments[1], "dev.swarmsim.raft.storage.BlockFormat"));
     }
   }
 
-  private static boolean endsSessions(String jar) throws IOException {
+  private static boolean has(String jar, String type) throws IOException {
     try (var classes = new JarFile(jar)) {
-      return classes.getEntry(SessionUpkeep.class.getName().replace('.', '/') + ".class") != null;
+      return classes.getEntry(type.replace('.', '/') + ".class") != null;
     }
   }
 
-  private void run(String old, boolean oldEndsSessions) throws Exception {
+  private void run(String old, boolean oldEndsSessions, boolean oldReusesSegments)
+      throws Exception {
     session = ask("open").substring("session ".length());
     expect("ok", ask(retry()));
     // Enough for a snapshot with the session.
@@ -78,7 +83,9 @@ final class MixedReleaseRun {
     expectAppliedOnce();
     System.out.println("all upgraded: the session ends, and a late retry is rejected");
 
-    returnToTheOldFormat(2, old);
+    if (!oldReusesSegments) {
+      returnToTheOldFormat(2, old);
+    }
     restart(2, old);
     if (oldEndsSessions) {
       expectAppliedOnce();

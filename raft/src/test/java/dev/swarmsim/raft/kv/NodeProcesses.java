@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 
 /** Three nodes, each with its own JVM and files. */
 final class NodeProcesses implements AutoCloseable {
@@ -103,6 +104,16 @@ final class NodeProcesses implements AutoCloseable {
       }
     }
     return leader;
+  }
+
+  /** Waits until a node has logged a text, and returns its log. */
+  String awaitLog(int node, String text) throws IOException, InterruptedException {
+    while (!Files.readString(log(node), UTF_8).contains(text)) {
+      if (processes[node].waitFor(20, TimeUnit.MILLISECONDS)) {
+        break;
+      }
+    }
+    return Files.readString(log(node), UTF_8);
   }
 
   boolean runs(int node) {

@@ -36,7 +36,7 @@ class VerdictTest {
 
     assertEquals(
         "recovery would accept this: 1 segments, 1 records; term 3, vote 2, commit 1,"
-            + " snapshot 4@3, last entry 9",
+            + " snapshot 4@3, last entry 9 of term 3",
         Verdict.of(disk, "raft").text());
   }
 
@@ -49,7 +49,7 @@ class VerdictTest {
     assertEquals(
         "recovery would cut 25 torn bytes off log-00000000000000000001.wal at byte 52 and accept"
             + " the rest: 1 segments, 1 records; term 0, vote none, commit 0, snapshot none,"
-            + " last entry 2",
+            + " last entry 2 of term 1",
         Verdict.of(disk, "raft").text());
   }
 
@@ -80,7 +80,7 @@ class VerdictTest {
 
       assertEquals(
           List.of("log-00000000000000000001.wal"), looking.list("raft"), "the lock is not listed");
-      assertTrue(Verdict.of(looking, "raft").text().endsWith("last entry 2"));
+      assertTrue(Verdict.of(looking, "raft").text().endsWith("last entry 2 of term 1"));
       assertTrue(LogDump.render(looking, "raft").contains(" reserved"));
       assertThrows(DiskException.class, () -> looking.open(FIRST));
       assertThrows(DiskException.class, () -> looking.delete(FIRST));
