@@ -67,7 +67,7 @@ final class GroupFaults {
         || action instanceof DiskFault.Rot
         || action instanceof DiskFault.Misdirect) {
       throw new IllegalArgumentException(
-          "\"%s\" destroys a member's log, which only GroupOperation.REPLACE_MEMBER may do"
+          "\"%s\" destroys a member's log, which only GroupOperation.REPLACE_MEMBER and EMPTY_DISK may do"
               .formatted(action));
     }
     boolean ofSwarm =

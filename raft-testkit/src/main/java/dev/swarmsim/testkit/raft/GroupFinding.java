@@ -17,6 +17,7 @@ final class GroupFinding extends RuntimeException {
   static final String RETAINED_BYTES = "retained-bytes";
   static final String CATCHES_UP = "catches-up";
   static final String SESSIONS_END = "sessions-end";
+  static final String LOST_MEMBER_STAYS_OUT = "lost-member-stays-out";
 
   private static final long serialVersionUID = 1L;
   private static final int MAX_SHOWN = 120;

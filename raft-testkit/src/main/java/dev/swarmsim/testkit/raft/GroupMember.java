@@ -5,10 +5,12 @@ import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
+import dev.swarmsim.raft.LogView;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.client.RaftService;
 import dev.swarmsim.raft.host.HostedState;
+import dev.swarmsim.raft.host.LostLogException;
 import dev.swarmsim.raft.host.RaftServer;
 import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.SnapshotWriter;
@@ -41,12 +43,23 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
   private final Configuration members;
   private final AppliedCommands applied;
   private final Consumer<GroupFinding> findings;
-  private final Supplier<M> storage;
   private final SessionLog sessionLog;
   private final CatchUpCheck catchUp;
   private final CatchUpCheck.EntrySizes sizes;
+  private Supplier<M> storage;
+  private Configuration configuration;
   private long restores;
   private boolean installed;
+  private boolean admitted;
+
+  /** Whether the member's core has received a message, on any of its disks. */
+  private boolean received;
+
+  /** Whether the member has taken part in the group with a disk that is gone. */
+  private boolean hasFormerSelf;
+
+  private boolean emptied;
+  private boolean rejected;
 
   // Null while the member does not run.
   private M machine;
@@ -75,6 +88,7 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
     this.sizes = sizes;
     this.catchUp = new CatchUpCheck(name, setup.settings(), sizes, findings);
     this.installed = isFounder();
+    this.configuration = isFounder() ? members : Configuration.EMPTY;
   }
 
   Optional<M> current() {
@@ -91,6 +105,38 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
 
   void setInstalled(boolean value) {
     installed = value;
+  }
+
+  /** Notes that the disk of the stopped member was emptied, and empties that of its state. */
+  void emptyDisk() {
+    storage = setup.disks().get();
+    emptied = true;
+    admitted = false;
+    hasFormerSelf = received;
+  }
+
+  boolean isAdmitted() {
+    return admitted;
+  }
+
+  /** Returns whether the member has stopped because its disk was emptied. */
+  boolean isRejected() {
+    return rejected;
+  }
+
+  /** Returns the membership after the member's last step. */
+  Configuration configuration() {
+    return configuration;
+  }
+
+  /** Returns the log of a running member that is admitted. */
+  LogView log() {
+    return raft.log();
+  }
+
+  @Override
+  public void admitted() {
+    admitted = true;
   }
 
   @Override
@@ -119,6 +165,17 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
   @Override
   public void stepped(RaftNode stepped, Input input, List<Effect> effects) {
     raft = stepped;
+    configuration = stepped.configuration();
+    if (input instanceof Input.Received(var from, var _)) {
+      received = true;
+      if (hasFormerSelf) {
+        findings.accept(
+            new GroupFinding(
+                GroupFinding.LOST_MEMBER_STAYS_OUT,
+                "%s has lost its disk, but takes a message of member %s under its old id"
+                    .formatted(name, from)));
+      }
+    }
     for (Effect effect : effects) {
       if (effect instanceof Effect.Apply(List<Entry> entries)) {
         sessionLog.add(entries);
@@ -212,6 +269,10 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
 
   @Override
   public void failed(Throwable cause) {
+    if (emptied && cause instanceof LostLogException) {
+      rejected = true;
+      return;
+    }
     findings.accept(
         new GroupFinding(
             GroupFinding.NO_EXCEPTION, "%s has stopped: %s".formatted(name, cause), cause));

@@ -28,5 +28,12 @@ public enum GroupOperation {
    * Clients close, also during a call, and new ones take their place. Their last commands arrive
    * again later, and the members cache only a few results.
    */
-  CLOSE_CLIENTS
+  CLOSE_CLIENTS,
+
+  /**
+   * The disk of one member is emptied, and the member starts as usual, also during the founding or
+   * a change of the members. It must stop, and is then replaced; if it has taken the quorum with
+   * it, a new cluster is forced. This happens only if each quorum has another member with a disk.
+   */
+  EMPTY_DISK
 }

@@ -5,7 +5,6 @@ import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MembershipChange;
 import dev.swarmsim.raft.host.RaftServer;
 import dev.swarmsim.raft.host.RaftStatus;
-import dev.swarmsim.raft.transport.HostPort;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.scenario.NodeFault;
@@ -29,16 +28,22 @@ final class GroupOperator {
   private final Infrastructure infrastructure;
   private final GroupSoftware<?> software;
   private final Injectors injectors;
-  private boolean changing;
+  private final ForcedCluster recovery;
+  private Optional<Goal> goal = Optional.empty();
+  private int replacements;
+
+  /** Whether a member has an empty disk, and has neither stopped nor been admitted. */
+  private boolean watching;
 
   GroupOperator(Infrastructure infrastructure, GroupSoftware<?> software, Injectors injectors) {
     this.infrastructure = infrastructure;
     this.software = software;
     this.injectors = injectors;
+    this.recovery = new ForcedCluster(infrastructure, software, injectors.power());
   }
 
   boolean isIdle() {
-    return !changing;
+    return goal.isEmpty() && !watching;
   }
 
   void transferLeadership(RandomGenerator random) {
@@ -52,7 +57,7 @@ final class GroupOperator {
 
   void changeMembers(RandomGenerator random) {
     Optional<Configuration> members = settledMembers();
-    if (changing || members.isEmpty()) {
+    if (!isIdle() || members.isEmpty()) {
       return;
     }
     Member voter = pick(members.get().voters(), random);
@@ -82,26 +87,50 @@ final class GroupOperator {
 
   void replaceMember(RandomGenerator random) {
     Optional<Configuration> members = settledMembers();
-    if (changing || members.isEmpty() || !software.hasSpare()) {
+    if (!isIdle() || members.isEmpty() || replacements == GroupSetup.MAX_REPLACEMENTS) {
       return;
     }
     Member lost = pick(members.get().members(), random);
     List<Member> voters = members.get().voters();
     long remaining =
-        voters.stream()
-            .filter(voter -> !voter.equals(lost) && software.nodes().contains(machine(voter)))
-            .count();
-    if (remaining <= voters.size() / 2) {
-      return;
+        voters.stream().filter(voter -> !voter.equals(lost)).filter(software::isInService).count();
+    if (remaining > voters.size() / 2) {
+      replacements++;
+      var _ = replace(GroupSoftware.machine(lost));
     }
-    String machine = machine(lost);
+  }
+
+  /** Watches a member whose disk was emptied, until it has stopped or has turned out to be new. */
+  void replaceIfStopped(String machine) {
+    GroupMember<?> member = software.member(machine);
+    watching = !member.isRejected() && !member.isAdmitted();
+    if (watching) {
+      later(() -> replaceIfStopped(machine));
+    } else if (member.isRejected()) {
+      recover(GroupSoftware.machine(replace(machine)));
+    }
+  }
+
+  private void recover(String joiner) {
+    if (goal.isPresent()) {
+      recovery.attempt(joiner);
+      later(() -> recover(joiner));
+    }
+  }
+
+  /** Removes each member that is out of service, adds a new one, and returns that. */
+  private Member replace(String machine) {
     var _ = injectors.power().crash(List.of(machine), NodeFault.Losing.UNSYNCED);
-    Member joiner = software.replace(machine);
+    software.retire(machine);
+    Member joiner = software.startSpare();
     pursue(
-        "member %s has lost its disk, and member %s replaces it".formatted(lost.id(), joiner.id()),
+        "member %s has lost its disk, and member %s replaces it"
+            .formatted(software.member(machine).self().id(), joiner.id()),
         now -> {
-          if (now.member(lost.id()).isPresent()) {
-            return Optional.of(new MembershipChange.Remove(lost.id()));
+          for (Member member : now.members()) {
+            if (software.isRetired(GroupSoftware.machine(member))) {
+              return Optional.of(new MembershipChange.Remove(member.id()));
+            }
           }
           if (now.member(joiner.id()).isEmpty()) {
             return Optional.of(new MembershipChange.AddLearner(joiner));
@@ -110,26 +139,35 @@ final class GroupOperator {
               ? Optional.empty()
               : Optional.of(new MembershipChange.AddVoter(joiner));
         });
+    return joiner;
   }
 
-  private void pursue(String what, Goal goal) {
+  /** Begins to work towards a goal, and abandons any other. */
+  private void pursue(String what, Goal next) {
     infrastructure.log(what);
-    changing = true;
-    attempt(goal);
+    boolean attempting = goal.isPresent();
+    goal = Optional.of(next);
+    if (!attempting) {
+      attempt();
+    }
   }
 
   /** It looks at the membership and not at results, which a crash of the leader withholds. */
-  private void attempt(Goal goal) {
+  private void attempt() {
     Optional<Configuration> members = settledMembers();
     if (members.isPresent()) {
-      Optional<MembershipChange> change = goal.next(members.get());
+      Optional<MembershipChange> change = goal.orElseThrow().next(members.get());
       if (change.isEmpty()) {
-        changing = false;
+        goal = Optional.empty();
         return;
       }
       var _ = software.leader().flatMap(software::server).orElseThrow().change(change.get());
     }
-    infrastructure.queue().at(infrastructure.nowNanos() + RETRY_NANOS, () -> attempt(goal));
+    later(this::attempt);
+  }
+
+  private void later(Runnable action) {
+    infrastructure.queue().at(infrastructure.nowNanos() + RETRY_NANOS, action);
   }
 
   /** Returns the membership of a leader that has committed its whole log. */
@@ -140,10 +178,6 @@ final class GroupOperator {
         .filter(
             status -> status.commitIndex() == status.lastIndex() && !status.configuration().joint())
         .map(RaftStatus::configuration);
-  }
-
-  private static String machine(Member member) {
-    return HostPort.parse(member.address()).host();
   }
 
   private static Member pick(List<Member> members, RandomGenerator random) {

@@ -43,17 +43,30 @@ record GroupPlan(
   record PlannedFault(long atNanos, Fault fault, long lengthNanos) {}
 
   /** An operation; one that is impossible at its time is skipped. */
-  record PlannedOperation(long atNanos, GroupOperation kind) {}
+  record PlannedOperation(long atNanos, GroupOperation kind) {
+    /** The time of an operation that begins when the members first start. */
+    static final long FOUNDING = -1;
+
+    boolean duringFounding() {
+      return atNanos == FOUNDING;
+    }
+  }
 
   /** Draws each kind from its own stream, so that adding a kind moves no other. */
   static List<PlannedOperation> randomOperations(Set<GroupOperation> kinds, RandomStreams streams) {
     var operations = new ArrayList<PlannedOperation>();
     for (GroupOperation kind : GroupOperation.values()) {
-      if (kinds.contains(kind) && kind != GroupOperation.SLOW_SNAPSHOTS) {
-        RandomGenerator random = streams.stream("operations", kind.name());
-        for (int left = 1 + random.nextInt(MAX_OPERATIONS); left > 0; left--) {
-          operations.add(new PlannedOperation(random.nextInt(LENGTH_MILLIS) * MILLI, kind));
-        }
+      if (!kinds.contains(kind) || kind == GroupOperation.SLOW_SNAPSHOTS) {
+        continue;
+      }
+      RandomGenerator random = streams.stream("operations", kind.name());
+      boolean once = kind == GroupOperation.EMPTY_DISK;
+      if (once && random.nextInt(3) == 0) {
+        operations.add(new PlannedOperation(PlannedOperation.FOUNDING, kind));
+        continue;
+      }
+      for (int left = once ? 1 : 1 + random.nextInt(MAX_OPERATIONS); left > 0; left--) {
+        operations.add(new PlannedOperation(random.nextInt(LENGTH_MILLIS) * MILLI, kind));
       }
     }
     operations.sort(Comparator.comparingLong(PlannedOperation::atNanos));
@@ -166,8 +179,10 @@ record GroupPlan(
       lines.computeIfAbsent(one.atNanos(), time -> new ArrayList<>()).add(one.kind().name());
     }
     var text = new StringBuilder();
-    lines.forEach((time, same) ->
-        same.forEach(line -> text.append("  at %s %s\n".formatted(Durations.format(time), line))));
+    lines.forEach((time, same) -> {
+      String when = time == PlannedOperation.FOUNDING ? "the founding" : Durations.format(time);
+      same.forEach(line -> text.append("  at %s %s\n".formatted(when, line)));
+    });
     return calls.size() > MAX_LISTED
         ? text + "  and %d more calls\n".formatted(calls.size() - MAX_LISTED)
         : text.toString();

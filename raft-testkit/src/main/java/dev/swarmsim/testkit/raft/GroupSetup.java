@@ -33,7 +33,8 @@ record GroupSetup<M extends StateMachine>(
     Optional<Duration> absence,
     DiskModel disk,
     Set<GroupOperation> operations) {
-  private static final int SPARES = 2;
+  /** How often {@link GroupOperation#REPLACE_MEMBER} happens at most. */
+  static final int MAX_REPLACEMENTS = 2;
 
   RaftConfig raft() {
     return settings.raft();
@@ -41,7 +42,9 @@ record GroupSetup<M extends StateMachine>(
 
   /** Returns the number of machines for members, including those for replacements. */
   int machines() {
-    return size + (operations.contains(GroupOperation.REPLACE_MEMBER) ? SPARES : 0);
+    return size
+        + (operations.contains(GroupOperation.REPLACE_MEMBER) ? MAX_REPLACEMENTS : 0)
+        + (operations.contains(GroupOperation.EMPTY_DISK) ? 1 : 0);
   }
 
   /** Returns a state machine on new storage. */

@@ -7,6 +7,7 @@ import dev.swarmsim.raft.client.RaftClient;
 import dev.swarmsim.raft.host.RaftServer;
 import dev.swarmsim.raft.host.RaftStatus;
 import dev.swarmsim.raft.host.StateMachine;
+import dev.swarmsim.raft.transport.HostPort;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.MachineSoftware;
 import dev.swarmsim.simulator.machine.NodeSoftware;
@@ -102,18 +103,45 @@ final class GroupSoftware<M extends StateMachine>
     return nodes.get(known(name)).server();
   }
 
-  boolean hasSpare() {
-    return used < names.size();
+  /** Takes the member of a machine that is off out of service, for good. */
+  void retire(String name) {
+    installed = installed.stream().filter(other -> !other.equals(name)).toList();
+    absent = absent.filter(other -> !other.equals(name));
+    members.get(name).setInstalled(false);
   }
 
-  /** Retires the member of a machine that is off, and starts one on a new machine. */
-  Member replace(String lost) {
+  boolean isRetired(String name) {
+    return !installed.contains(name) && !absent.equals(Optional.of(name));
+  }
+
+  /** Starts a member on a new machine. */
+  Member startSpare() {
     String spare = names.get(used++);
-    installed = installed.stream().filter(name -> !name.equals(lost)).toList();
-    absent = absent.filter(name -> !name.equals(lost));
-    members.get(lost).setInstalled(false);
     install(spare);
     return members.get(spare).self();
+  }
+
+  /** Returns whether a member runs, and the group has admitted its disk. */
+  boolean takesPart(String name) {
+    return up(name) && members.get(name).isAdmitted();
+  }
+
+  /** Returns whether a member has an admitted disk, and so takes part whenever it runs. */
+  boolean isInService(Member member) {
+    return installed.contains(machine(member)) && members.get(machine(member)).isAdmitted();
+  }
+
+  boolean hasQuorum(List<Member> voters) {
+    return voters.stream().filter(this::isInService).count() > voters.size() / 2;
+  }
+
+  /** Returns the latest membership of each member, also of those that are down. */
+  Stream<Configuration> configurations() {
+    return installed.stream().map(name -> members.get(name).configuration());
+  }
+
+  static String machine(Member member) {
+    return HostPort.parse(member.address()).host();
   }
 
   /** Starts the absent member, if there is one. */
@@ -215,7 +243,7 @@ final class GroupSoftware<M extends StateMachine>
 
   @Override
   public List<String> liveMembers() {
-    return names.stream().filter(this::up).toList();
+    return names.stream().filter(this::takesPart).toList();
   }
 
   @Override

@@ -6,7 +6,6 @@ import dev.swarmsim.raft.client.RaftClient;
 import dev.swarmsim.raft.host.RaftServer;
 import dev.swarmsim.raft.host.RaftStatus;
 import dev.swarmsim.raft.host.StateMachine;
-import dev.swarmsim.raft.transport.HostPort;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.InfrastructurePlan;
@@ -65,6 +64,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
   private final Injectors injectors;
   private final FaultRunner faultRunner;
   private final GroupOperator operator;
+  private final DiskLoss diskLoss;
   private final SessionLog sessionLog = new SessionLog();
   private final Map<Integer, RaftClient> clients = new HashMap<>();
   private final List<String> log = new ArrayList<>();
@@ -97,6 +97,8 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
     injectors = new Injectors(infrastructure);
     faultRunner = new FaultRunner(injectors);
     operator = new GroupOperator(infrastructure, software, injectors);
+    diskLoss =
+        new DiskLoss(infrastructure, software, injectors.power(), operator, setup.operations());
     infrastructure.install(software);
     infrastructure.listen(
         new InfrastructureListener() {
@@ -204,7 +206,12 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
 
   /** Starts the members, and lets time pass until one leads. */
   void boot() {
+    boot(List.of());
+  }
+
+  private void boot(List<GroupPlan.PlannedOperation> operations) {
     infrastructure.boot();
+    operations.stream().filter(GroupPlan.PlannedOperation::duringFounding).forEach(this::operate);
     require(() -> leader().isPresent(), "no leader is elected");
     originNanos = infrastructure.nowNanos();
     log.clear();
@@ -217,7 +224,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
   /** Boots, plays a plan and runs all checks. */
   Optional<GroupFinding> play(GroupPlan plan) {
     return diagnosed(() -> {
-      boot();
+      boot(plan.operations());
       plannedCalls = plan.calls().size();
       plan.calls().stream()
           .collect(
@@ -228,7 +235,8 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
       plan.faults()
           .forEach(
               one -> infrastructure.queue().at(originNanos + one.atNanos(), () -> attempt(one)));
-      plan.operations()
+      plan.operations().stream()
+          .filter(one -> !one.duringFounding())
           .forEach(
               one -> infrastructure.queue().at(originNanos + one.atNanos(), () -> operate(one)));
       runUntil(originNanos + plan.endNanos());
@@ -314,6 +322,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
       case TRANSFER_LEADERSHIP -> operator.transferLeadership(random);
       case REPLACE_MEMBER -> operator.replaceMember(random);
       case CLOSE_CLIENTS -> closeClient(random);
+      case EMPTY_DISK -> diskLoss.begin(random, planned.duringFounding());
       case SLOW_SNAPSHOTS -> throw new IllegalStateException("snapshots are slow for a whole run");
     }
   }
@@ -383,7 +392,9 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
           () -> plannedCalls < before || (plannedCalls == 0 && history.isQuiet()),
           "a call has not ended");
     }
-    require(() -> operator.isIdle() && lateRetries == 0, "a change of membership has not ended");
+    require(
+        () -> operator.isIdle() && diskLoss.isIdle() && lateRetries == 0,
+        "a change of membership has not ended");
     List<String> lastLines = List.copyOf(log);
     var _ = injectors.power().crash(software.nodes(), NodeFault.Losing.UNSYNCED);
     var _ = injectors.restart(software.nodes());
@@ -416,7 +427,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
   /** Returns the members that a test has not removed. */
   private Stream<String> remainingMembers() {
     Configuration members = software.status(leader().orElseThrow()).configuration();
-    return members.members().stream().map(member -> HostPort.parse(member.address()).host());
+    return members.members().stream().map(GroupSoftware::machine);
   }
 
   private void checkFinalStates(Object expected) {

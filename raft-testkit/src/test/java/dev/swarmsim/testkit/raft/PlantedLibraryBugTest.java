@@ -115,6 +115,18 @@ class PlantedLibraryBugTest {
     assertTrue(found.matches("(?s)retained-bytes: .*although maxResultBytes.*"), found);
   }
 
+  @Test
+  void emptiedMemberThatAsksNobodyIsFound() throws Exception {
+    String found =
+        plant(
+            "host/LogStore.java",
+            "!roster.admitted() && hasTakenPart(raft.term())",
+            "!roster.admitted()",
+            GroupOperation.EMPTY_DISK);
+
+    assertTrue(found.startsWith("lost-member-stays-out: "), found);
+  }
+
   /** Its state machine's own disk is ahead of the commit index that it has recovered. */
   @Test
   void followerThatCannotSnapshotYetAndRejectsEntriesIsFound() throws Exception {

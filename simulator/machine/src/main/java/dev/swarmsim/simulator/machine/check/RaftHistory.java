@@ -219,7 +219,7 @@ public final class RaftHistory {
   /** Records the next committed entry. */
   void commit(Committed entry, RaftNode raft) {
     committed.add(entry);
-    if (entry.index() >= raft.log().firstIndex()
+    if (entry.index() >= raft.firstCachedIndex()
         && raft.log().entryAt(entry.index()).payload() instanceof Entry.Membership membership) {
       configurations.put(entry.index(), membership.configuration());
     }

@@ -53,6 +53,9 @@ public final class ServerNode implements NodeSoftware {
       return 0;
     }
 
+    /** Called before the first step of each start; on an empty disk, once that is admitted. */
+    default void admitted() {}
+
     /** Called after each step of the member's core, before its effects are performed. */
     default void stepped(RaftNode raft, Input input, List<Effect> effects) {}
 

@@ -72,6 +72,8 @@ final class SimulatedRuntime implements HostRuntime {
   @Override
   public void recovered(DurableState found) {
     checks.started(new RaftStart(infrastructure.nowNanos(), machine, found));
+    application.admitted();
+    infrastructure.changed();
   }
 
   @Override
