@@ -427,6 +427,33 @@ test("answers that were handed in with d5602ce show their lines and their result
   assert.doesNotMatch(await run(() => document.body.textContent), /is not this site's exercise/);
 });
 
+test("an answer that was handed in with 9950b02 shows its lines and its result", async () => {
+  await browser.go(`${site.url}live.html${released("9950b02/answer.txt")}`);
+  await find("#task", "Solved");
+  await find("#output", "docker node update --availability active w2");
+});
+
+test("the lesson, the exercise and the free swarm that 9950b02 stored continue", async t => {
+  const own = await serve(files);
+  t.after(own.close);
+  await browser.go(own.url);
+  await run(items => Object.entries(items).forEach(([key, text]) => globalThis.localStorage.setItem(key, text)), JSON.parse(released("9950b02/storage.json")));
+
+  await browser.go(`${own.url}quorum-loss.html`);
+  await find('.lesson[data-step="3"]');
+
+  await browser.go(`${own.url}live.html#v=2&name=repair-lost-managers`);
+  await find("#link-banner", "Your work continues");
+  await find("#task", "Hint 1:");
+  await find("#output", "Swarm initialized");
+
+  await browser.go(`${own.url}live.html`);
+  await find("#link-banner", "Your work continues");
+  await find("#output", "idle-runs");
+  await find("#output", "project-up");
+  await find(".stage-room", "no power");
+});
+
 test("the result of a lesson from d5602ce shows its guesses", async () => {
   await browser.go(`${site.url}quorum-loss.html${released("d5602ce/lesson-result.txt")}`);
   await find("#result-dialog", "The result of Student 1");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Exercises and answers that the website of d5602ce wrote keep their marks. */
+/** Exercises and answers that the websites of d5602ce and 9950b02 wrote keep their marks. */
 class ReleasedAnswersTest {
   private static final Path STORED = Path.of("src/test/resources/stored/d5602ce");
   private static final String HOMEWORK = STORED.resolve("homework.yaml").toString();
@@ -52,6 +52,13 @@ class ReleasedAnswersTest {
 
     assertEquals(List.of("passed 2 1", "failed 3 0"), marks(HOMEWORK, "answers.csv"));
     assertTrue(result.out().matches("(?s).*lost at \\S+ The shop never closes.*"), result.out());
+  }
+
+  @Test
+  void answerToGoalsOfHealthAndLossesStillPasses() {
+    String homework = STORED.resolveSibling("9950b02/homework.yaml").toString();
+
+    assertEquals(List.of("passed 2 1"), marks(homework, "../9950b02/answer.txt"));
   }
 
   @Test
