@@ -6,7 +6,7 @@
 
   <groupId>dev.swarmsim</groupId>
   <artifactId>swarmsim-parent</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>swarmsim</name>
   <description>A Docker Swarm you can break on your laptop.</description>
@@ -619,6 +619,17 @@
             <configuration>
               <file>${project.build.directory}/relocations/0.5.0.pom</file>
               <pomFile>${project.build.directory}/relocations/0.5.0.pom</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>relocate-0.6.0</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/relocations/0.6.0.pom</file>
+              <pomFile>${project.build.directory}/relocations/0.6.0.pom</pomFile>
             </configuration>
           </execution>
           <execution>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.swarmsim</groupId>
     <artifactId>swarmsim-parent</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
 
   <artifactId>swarmsim-scheduler</artifactId>

@@ -21,7 +21,7 @@ spec:
       securityContext: {fsGroup: 1000}
       containers:
         - name: shard
-          image: swarmsim:0.6.0  # push it to your registry, and use that name
+          image: swarmsim:0.7.0  # push it to your registry, and use that name
           args:
             - fuzz
             - --seeds=0..9999999
