@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
  * <p>On another build of swarmsim the world may diverge. From the first difference on, requests are
  * {@linkplain RequestTranslator translated}, and a write that succeeded in the recording but fails
  * now, for example because an election takes longer, is retried. {@link KubeReplay} does both for
- * the requests to Kubernetes.
+ * the requests to Kubernetes, and {@link LessonReplay} adapts the moves of a lesson.
  */
 final class JournalReplayer {
   /** Delay before the first retry; it doubles with each further retry. */
@@ -41,6 +41,7 @@ final class JournalReplayer {
   private final List<SessionLine> lines;
   private final Comparison comparison;
   private final RequestTranslator translation;
+  private final LessonReplay lesson;
 
   private final Optional<KubeReplay> kubernetes;
 
@@ -85,6 +86,9 @@ final class JournalReplayer {
   }
 
   private long requests;
+
+  /** How much later than recorded each input enters, because the replay has waited for a lesson. */
+  private long delayNanos;
 
   /** Whether a request has come that must be translated, even if the world has not diverged yet. */
   private boolean translatesEarly;
@@ -145,6 +149,7 @@ final class JournalReplayer {
     this.lines = lines;
     this.comparison = comparison;
     this.translation = new RequestTranslator(new ObjectNames(stage), lines);
+    this.lesson = new LessonReplay(world, comparison, this::delay);
     for (SessionLine line : lines) {
       if (line instanceof SessionLine.Call call) {
         exchanges.put(call.number(), new Exchange(call, Optional.empty()));
@@ -179,7 +184,7 @@ final class JournalReplayer {
     }
     if (!lines.isEmpty()) {
       // The journal of a killed session may end with a response, which has not been reached yet.
-      advance(SessionFile.atNanos(lines.getLast()));
+      advanceToRecorded(SessionFile.atNanos(lines.getLast()));
     }
     long latest = stage.nowNanos() + DRAIN_NANOS;
     while (pendingWrites > 0 && stage.nowNanos() < latest) {
@@ -218,8 +223,8 @@ final class JournalReplayer {
       case SessionLine.Closed closed -> advanceAndCompare(closed.mark());
       case SessionLine.Full full -> advanceAndCompare(full.mark());
       // Not compared: these marks can lie between two events with the same virtual time.
-      case SessionLine.Checkpoint passed -> advance(passed.mark().atNanos());
-      case SessionLine.Failed failed -> advance(failed.mark().atNanos());
+      case SessionLine.Checkpoint passed -> advanceToRecorded(passed.mark().atNanos());
+      case SessionLine.Failed failed -> advanceToRecorded(failed.mark().atNanos());
       case SessionLine.Response response -> {
         if ((translatesEarly || comparison.diverged())
             && exchanges.containsKey(response.number())) {
@@ -228,6 +233,15 @@ final class JournalReplayer {
       }
       case SessionLine.Ended ended -> {}
     }
+  }
+
+  private void advanceToRecorded(long atNanos) {
+    advance(atNanos + delayNanos);
+  }
+
+  private void delay(long nanos) {
+    delayNanos += nanos;
+    advance(stage.nowNanos() + nanos);
   }
 
   private void advance(long toNanos) {
@@ -260,7 +274,7 @@ final class JournalReplayer {
 
   /** Advances virtual time to a mark; returns whether the input there is to be replayed. */
   private boolean advanceAndCompare(TracePosition mark) {
-    advance(mark.atNanos());
+    advanceToRecorded(mark.atNanos());
     comparison.reached(mark, TracePosition.of(stage));
     return !isOver();
   }
@@ -269,6 +283,9 @@ final class JournalReplayer {
     requests++;
     if (comparison.diverged() && recorded.isSkip()) {
       // A skip only advances time, and the following lines do that too.
+      return;
+    }
+    if (!comparison.stopsAtDivergence() && !lesson.prepare(recorded)) {
       return;
     }
     translatesEarly |=

@@ -40,6 +40,8 @@
  *       etcd catch up before the next fault ({@code ReplayDisks}).
  *   <li>A session from before roles, Pod Security or the terminal runs without what came with them
  *       ({@code Replayed}, in the module {@code kubectl}).
+ *   <li>An acknowledged move of a learner waits until the lesson accepts it, and a rejected one
+ *       stays rejected ({@code LessonReplay}).
  * </ol>
  *
  * <p>{@link dev.swarmsim.server.session.Branches} replays the input that {@code InputLog} keeps in

@@ -30,10 +30,7 @@ import java.util.function.Function;
 
 /** Runs a lesson's actions as events of the world, and collects their evidence and problems. */
 final class LessonActionRunner {
-  /**
-   * A lesson continues only at such ticks. They pace the lesson, and are no part of the model. A
-   * stored session has the learner's moves by their times, so with other ticks a move can be early.
-   */
+  /** A lesson continues only at such ticks. They pace the lesson, and are no part of the model. */
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
