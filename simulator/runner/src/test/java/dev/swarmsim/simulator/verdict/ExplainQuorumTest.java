@@ -434,6 +434,23 @@ final class ExplainQuorumTest {
     type("kubectl get pod mine-m2 && ssh m2 test -f /var/lib/etcd.old/member/snap/db");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"mkdir /var/lib/etcd/lost+found", "rm -r /var/lib/etcd/member"})
+  void resetEmptiesEtcdsDirectoryButLeavesItForAMountedDisk(String before)
+      throws ScenarioException {
+    form(KUBERNETES + ", static-pods: true");
+    type("ssh m2 mv /etc/kubernetes/manifests/etcd.yaml /tmp; sleep 60");
+    run("cp2", "rm -r /var/lib/etcd/member/wal; " + before);
+
+    explain("quorum")
+        .lines()
+        .dropWhile(line -> !line.contains("kubeadm reset"))
+        .limit(2)
+        .forEach(line -> run("cp2", line));
+
+    assertEquals("", run("cp2", "test -d /var/lib/etcd.old/member && ls -A /var/lib/etcd"));
+  }
+
   @Test
   void quotaBelowTheLiveDataIsRaised() throws ScenarioException {
     form(KUBERNETES);
