@@ -40,7 +40,7 @@ runs:
         hash=$(find pom.xml raft scheduler kubernetes simulator server cli scenarios -name target -prune -o -type f -print0 |
           sort -z | xargs -0 sha256sum | sha256sum)
         echo "hash=${hash%% *}" >>"$GITHUB_OUTPUT"
-    - uses: actions/cache@v5
+    - uses: actions/cache@v6
       with:
         path: ${{ runner.temp }}/swarmsim/swarmsim.jar
         key: swarmsim-${{ steps.source.outputs.hash }}
@@ -51,7 +51,8 @@ runs:
         home=$RUNNER_TEMP/swarmsim
         jdk=$(SWARMSIM_PRINT_JDK=1 ./swarmsim)
         if [ ! -f "$home/swarmsim.jar" ]; then
-          JAVA_HOME=$jdk mvn -B -q -Pquick -Dswarmsim.single.jar.skip=false -pl cli -am package
+          maven=$(JAVA_HOME=$jdk scripts/install-maven "$home")
+          JAVA_HOME=$jdk "$maven/mvn" -B -q -Pquick -Dswarmsim.single.jar.skip=false -pl cli -am package
           cp cli/target/swarmsim-all.jar "$home/swarmsim.jar"
         fi
         printf '#!/usr/bin/env bash\njava=%q jar=%q cache=\n' "$jdk/bin/java" "$home/swarmsim.jar" |

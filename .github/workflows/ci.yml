@@ -17,20 +17,23 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-node@v6
+      - name: Install Maven
+        shell: bash
+        run: scripts/install-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       # As root, because the script installs packages and tests the image in a mount namespace.
       - run: sudo --preserve-env=CI,JAVA_HOME env "PATH=$PATH" .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports
           path: |
@@ -46,14 +49,17 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Install Maven
+        shell: bash
+        run: scripts/install-maven "$RUNNER_TEMP" >>"$GITHUB_PATH"
       - if: runner.os == 'macOS'
         shell: bash
         run: ./swarmsim run quorum-loss | tee run.txt

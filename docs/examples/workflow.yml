@@ -5,9 +5,9 @@ jobs:
   scenarios:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with: {submodules: true}
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - uses: ./tools/swarmsim
         with: {arguments: scenarios/}
@@ -18,16 +18,16 @@ jobs:
     strategy:
       matrix: {shard: [0, 1, 2, 3]}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with: {submodules: true}
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - uses: ./tools/swarmsim
         with:
           command: fuzz
           arguments: --seeds ${{ github.sha }} --time 5m --failures 1 --shard ${{ matrix.shard }}/4 --out part
       - if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: part${{ matrix.shard }}
           path: part
@@ -37,11 +37,11 @@ jobs:
     if: ${{ !cancelled() && needs.shards.result != 'skipped' }}
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with: {submodules: true}
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with: {path: parts}
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - uses: ./tools/swarmsim
         with: {command: fuzz, arguments: --merge parts}
