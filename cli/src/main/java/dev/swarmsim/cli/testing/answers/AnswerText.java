@@ -4,6 +4,7 @@ import dev.swarmsim.cli.input.ScenarioLink;
 import dev.swarmsim.cli.testing.answers.AnswerFiles.HandedIn;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -25,8 +26,14 @@ final class AnswerText {
       Pattern.compile("[>\\s]*+(" + ScenarioLink.REST.pattern() + ")\\W*");
 
   private static final Pattern SENDER = Pattern.compile("(?i)from: *+([^<]*+)(.*)");
-  private static final Pattern LINK_HEADING =
-      Pattern.compile("(?i)(.*\\W)?(link|url|answer)s?(\\W.*)?");
+
+  /**
+   * A cell that makes its row the heading of a table. Unlike "Student 3", an address or "no
+   * answer", it says nothing about one student.
+   */
+  private static final Pattern HEADING_CELL =
+      Pattern.compile("(?i)[^\\d@]*(name|student)s?|((your|the|answer) )*(link|url|answer)s?");
+
   private static final Pattern NAME_HEADING = Pattern.compile("(?i).*(name|student).*");
   private static final int MAX_WRAPPED_LINES = 2_000;
 
@@ -166,10 +173,9 @@ final class AnswerText {
   private List<HandedIn> table() {
     List<Row> above = rows.stream().takeWhile(row -> row.links().isEmpty()).toList();
     Optional<Row> heading =
-        above.reversed().stream()
-            .filter(row -> LINK_HEADING.matcher(row.rest()).matches())
-            .findFirst()
-            .or(() -> above.stream().findFirst());
+        above.stream()
+            .filter(row -> headings(row) > 0)
+            .max(Comparator.comparingLong(AnswerText::headings));
     var found = new ArrayList<HandedIn>();
     for (Row row : rows.subList(heading.map(rows::indexOf).orElse(-1) + 1, rows.size())) {
       String name = heading.flatMap(cells -> nameIn(row, cells.rest())).orElse(plain(row.rest()));
@@ -181,9 +187,19 @@ final class AnswerText {
     return found;
   }
 
+  private static long headings(Row row) {
+    return cells(row.rest(), separatorOf(row.rest())).stream()
+        .filter(cell -> HEADING_CELL.matcher(plain(cell)).matches())
+        .count();
+  }
+
+  private static char separatorOf(String heading) {
+    return heading.contains("\t") ? '\t' : heading.contains(";") ? ';' : ',';
+  }
+
   /** Joins the cells under headings such as "First name" and "Surname". */
   private static Optional<String> nameIn(Row row, String heading) {
-    char separator = heading.contains("\t") ? '\t' : heading.contains(";") ? ';' : ',';
+    char separator = separatorOf(heading);
     List<String> headings = cells(heading, separator);
     List<String> cells = cells(row.rest(), separator);
     var name = new StringBuilder();

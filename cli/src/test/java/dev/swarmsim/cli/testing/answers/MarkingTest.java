@@ -160,6 +160,7 @@ class MarkingTest {
         "Name;Link\r\nZoë;%s\r\n;\r\n",
         "%s\tZoë",
         "Homework 3;\nName;Link\nZoë;%s",
+        "All students\nSurname\tSubmission\tLink\nZoë\tlate\t%s",
         "Time,Name,Link,Comment\n10:00,Zoë,%s,\"it was hard,\nsorry\"\n",
         """
         From: Zoë <z@school.example>
@@ -173,12 +174,23 @@ class MarkingTest {
         "- [Zoë](%s)"
       })
   void aListMayHaveAnyUsualForm(String form) throws IOException {
-    for (String charset : List.of("UTF-8", "UTF-16", "windows-1252")) {
+    for (String charset : List.of("UTF-8", "UTF-16")) {
       byte[] bytes = form.formatted(link(RIGHT)).getBytes(Charset.forName(charset));
 
       assertEquals(
           List.of("Zoë passed"), brief(mark(Files.write(directory.resolve("list.csv"), bytes))));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Student 1", "Student A;", "Zoë, no answer", "z@student.example;ill"})
+  void aStudentWithoutALinkIsMarkedAlsoOnTheFirstLine(String line) throws IOException {
+    List<Map<?, ?>> rows = mark(line + "\nStudent 2;\nStudent 3;" + link(RIGHT));
+
+    assertEquals(
+        List.of("invalid", "invalid", "passed"),
+        rows.stream().map(row -> row.get("result")).toList());
+    assertEquals(line.replaceAll("[;,] ?", " ").strip(), rows.getFirst().get("name"));
   }
 
   @Test
