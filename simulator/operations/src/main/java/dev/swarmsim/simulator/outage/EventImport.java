@@ -11,7 +11,7 @@ public interface EventImport {
   /** Returns whether a text that begins like this has its events. */
   boolean recognizes(String head);
 
-  /** Reads a text as a stream. A part that is damaged or cut off becomes a note. */
+  /** Reads a stream as {@link PastedText}. Each line that gives no event is in a note. */
   void read(String source, String head, Reader text, EventRecord into);
 
   /** Returns when a cluster was imported, in nanoseconds since 1970. */

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.outage;
 
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.text.UnreadLines;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -55,10 +56,22 @@ public final class EventRecord {
     notes.add(text);
   }
 
-  /** Notes a place, such as "at line 7", at which events may be lost. */
-  public void damaged(String source, String where) {
+  /** Adds a sentence about input in which events may be lost. */
+  public void noteDamage(String text) {
     damaged = true;
-    note("left out: a part of " + source + " that is damaged or cut off " + where);
+    note(text);
+  }
+
+  /** Notes the lines of a text that have given no event. */
+  public void unread(String source, UnreadLines lines) {
+    lines
+        .damaged()
+        .ifPresent(where ->
+            noteDamage(
+                "left out: a part of " + source + " that is damaged or cut off at " + where));
+    lines
+        .unrelated()
+        .ifPresent(where -> note("left out: text that is no event, in " + source + " at " + where));
   }
 
   boolean isDamaged() {

@@ -284,7 +284,7 @@ class OutageScenarioTest {
     String scenario = imported(yaml.substring(yaml.indexOf("  lastTimestamp")), "before.cluster");
 
     assertEquals(List.of("crash: w2"), steps(scenario));
-    assertContains("cut off at line 1", scenario);
+    assertContains("cut off at lines 1, 2, 3", scenario);
   }
 
   @Test

@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.text.json;
 
+import dev.swarmsim.simulator.text.UnreadLines;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.OptionalLong;
 
 /**
  * Finds the JSON objects that have a certain key, in a stream of any length. They may lie at any
@@ -35,6 +35,11 @@ public final class JsonSearch {
     default boolean line(String text) {
       return false;
     }
+
+    /** Returns whether a line that was not recognized has a part of a match. */
+    default boolean isFragment(String line) {
+      return false;
+    }
   }
 
   /** An object that has begun at a position of the text. */
@@ -54,15 +59,21 @@ public final class JsonSearch {
   private String lastString = "";
   private boolean escaped;
   private long line = 1;
-  private long damagedLine;
+  private final UnreadLines unread = new UnreadLines();
+
+  /** The number of matches, whole or damaged, and that number when the outermost object began. */
+  private long met;
+
+  private long metBefore;
+  private long objectLine;
 
   private JsonSearch(Finds finds, int nesting) {
     this.finds = finds;
     this.nesting = nesting;
   }
 
-  /** Reads a text, and returns the first line at which it is damaged or cut off. */
-  public static OptionalLong search(Reader input, Finds finds) {
+  /** Reads a text, and returns the lines that are damaged, cut off or have no match. */
+  public static UnreadLines search(Reader input, Finds finds) {
     var search = new JsonSearch(finds, 0);
     char[] buffer = new char[1 << 14];
     try {
@@ -74,18 +85,19 @@ public final class JsonSearch {
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-    return search.endsWhole() ? OptionalLong.empty() : OptionalLong.of(search.damagedLine);
+    search.end();
+    return search.unread;
   }
 
-  private boolean endsWhole() {
+  private void end() {
     require(open.isEmpty());
     add('\n');
-    return damagedLine == 0;
   }
 
   private void require(boolean whole) {
-    if (!whole && damagedLine == 0) {
-      damagedLine = line;
+    if (!whole) {
+      met++;
+      unread.addDamaged(line);
     }
   }
 
@@ -95,9 +107,15 @@ public final class JsonSearch {
       line += next == '\n' ? 1 : 0;
     } else if (stringStart >= 0) {
       addToString(next);
-    } else if (!open.isEmpty() || (next == '{' && text.isEmpty())) {
+    } else if (!open.isEmpty()) {
       addToObject(next);
-    } else if (!text.isEmpty() || " \t,[]}\ufeff".indexOf(next) < 0) {
+    } else if (next == '{' && text.isEmpty()) {
+      metBefore = met;
+      objectLine = line;
+      addToObject(next);
+    } else if (next == '}' && text.isEmpty()) {
+      unread.addUnrelated(line);
+    } else if (!text.isEmpty() || " \t,[]".indexOf(next) < 0) {
       text.append(next);
     }
     if (text.length() > 2 * MAX_CHARACTERS) {
@@ -117,11 +135,21 @@ public final class JsonSearch {
     } else if (open.isEmpty()) {
       String whole = text.toString().strip();
       text.setLength(0);
-      if (!whole.isEmpty() && !finds.line(whole) && finds.mayBeIn(whole)) {
-        String rest = whole.contains("{") ? whole.substring(whole.indexOf('{')) : "";
-        require(finds.mayBeIn(rest));
-        searchIn(rest);
+      if (!whole.isEmpty() && !finds.line(whole)) {
+        searchInLine(whole);
       }
+    }
+  }
+
+  private void searchInLine(String whole) {
+    if (finds.mayBeIn(whole)) {
+      String rest = whole.contains("{") ? whole.substring(whole.indexOf('{')) : "";
+      require(finds.mayBeIn(rest));
+      searchIn(rest);
+    } else if (finds.isFragment(whole)) {
+      require(false);
+    } else {
+      unread.addUnrelated(line);
     }
   }
 
@@ -129,8 +157,10 @@ public final class JsonSearch {
     var search = new JsonSearch(finds, nesting + 1);
     if (nesting < MAX_NESTED_TEXTS) {
       inner.chars().forEachOrdered(next -> search.add((char) next));
+      search.end();
     }
-    require(nesting < MAX_NESTED_TEXTS && search.endsWhole());
+    met++;
+    require(nesting < MAX_NESTED_TEXTS && search.unread.damaged().isEmpty());
   }
 
   private void addToString(char next) {
@@ -173,6 +203,7 @@ public final class JsonSearch {
 
   private void endObject(Open object) {
     if (object.marked()) {
+      met++;
       require(
           object.start() >= offset
               && parse(text.substring((int) (object.start() - offset))) instanceof Map<?, ?> found
@@ -180,6 +211,9 @@ public final class JsonSearch {
     }
     if (open.isEmpty()) {
       text.setLength(0);
+      if (met == metBefore) {
+        unread.addUnrelated(objectLine);
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
+import dev.swarmsim.simulator.text.UnreadLines;
 import dev.swarmsim.simulator.text.json.JsonException;
 import java.io.IOException;
 import java.io.Reader;
@@ -24,6 +25,16 @@ import java.util.stream.Stream;
  * list, it holds the text of only one item at a time.
  */
 public final class KubectlOutput {
+  /** The fields that only events have. Each has several, so a damaged one is still recognized. */
+  public static final List<String> EVENT_KEYS =
+      List.of(
+          "involvedObject",
+          "regarding",
+          "firstTimestamp",
+          "deprecatedFirstTimestamp",
+          "reportingComponent",
+          "reportingController");
+
   /** Ten times what etcd stores of one object. */
   private static final int MAX_OBJECT_CHARACTERS = 16 << 20;
 
@@ -55,8 +66,7 @@ public final class KubectlOutput {
 
   private boolean hasEvent;
 
-  /** The first indented line that belongs to no document, as after {@code tail}; 0 for none. */
-  private long strayLine;
+  private final UnreadLines unread = new UnreadLines();
 
   private final SharedTrees json = new SharedTrees();
   private final List<Tree> documents = new ArrayList<>();
@@ -137,20 +147,20 @@ public final class KubectlOutput {
   /**
    * Passes on the events of a text, and holds none of its objects.
    *
-   * @return the place of a part that is malformed, if there is one
+   * @return the lines that are malformed, or belong to no document
    */
-  public static Optional<String> readEvents(Reader input, Consumer<Tree> events) {
+  public static UnreadLines readEvents(Reader input, Consumer<Tree> events) {
     var output = new KubectlOutput(input, () -> {}, Optional.of(events));
     try {
       output.split();
-      return output.strayLine == 0 ? Optional.empty() : Optional.of("at line " + output.strayLine);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     } catch (ImportException tooLarge) {
       throw tooLarge;
     } catch (JsonException | IllegalArgumentException malformed) {
-      return Optional.of("at line " + output.line + ", and all that follows");
+      output.unread.addRest(output.line);
     }
+    return output.unread;
   }
 
   /** What is not kept must not enter the shared trees either. */
@@ -165,14 +175,23 @@ public final class KubectlOutput {
 
   /** Passes on an event, and returns whether a value is of no further use. */
   private boolean consume(Object value) {
-    // kubectl get --watch --output-watch-events wraps each object.
-    Object inner =
-        value instanceof Tree wrapper && wrapper.has("object") ? wrapper.get("object") : value;
-    if (inner instanceof Tree event && (event.has("involvedObject") || event.has("regarding"))) {
-      events.ifPresent(consumer -> consumer.accept(event));
+    Object inner = unwrapped(value);
+    if (isEvent(inner)) {
+      events.ifPresent(consumer -> consumer.accept((Tree) inner));
       return true;
+    } else if (inner instanceof Tree part && EVENT_KEYS.stream().anyMatch(part::has)) {
+      unread.addDamaged(line - 1);
     }
     return events.isPresent();
+  }
+
+  /** {@code kubectl get --watch --output-watch-events} wraps each object. */
+  private static Object unwrapped(Object value) {
+    return value instanceof Tree wrapper && wrapper.has("object") ? wrapper.get("object") : value;
+  }
+
+  private static boolean isEvent(Object value) {
+    return value instanceof Tree event && (event.has("involvedObject") || event.has("regarding"));
   }
 
   /** Buffers some characters, as far as the input has them; returns whether any is left. */
@@ -209,6 +228,7 @@ public final class KubectlOutput {
     boolean inLogs = false;
     while (fill(LOOKAHEAD)) {
       if (buffer[position] == '\ufeff') {
+        // Files that were joined have their byte order marks within the text.
         position++;
       } else if (inLogs) {
         inLogs = !readLine().contains("==== END logs for ");
@@ -250,10 +270,13 @@ public final class KubectlOutput {
       inYamlItems = text.strip().equals("items:");
       dash = "";
     } else if (!text.startsWith("#")) {
-      if (strayLine == 0 && text.startsWith("  ") && text.contains(":")) {
-        strayLine = line - 1;
-      }
       endYaml();
+      // An indented line that belongs to no document remains after tail, for example.
+      if (text.startsWith("  ") && text.contains(":")) {
+        unread.addDamaged(line - 1);
+      } else if (!text.isBlank() && !text.startsWith("---") && !text.startsWith("==== START")) {
+        unread.addUnrelated(line - 1);
+      }
     }
   }
 
@@ -354,6 +377,10 @@ public final class KubectlOutput {
   }
 
   private void endDocument(Object document) {
+    if (!isEvent(unwrapped(document)) && rest.indexOf("involvedObject") >= 0) {
+      // These events are not the items of a list.
+      unread.addDamaged(documentLine);
+    }
     boolean consumed = consume(document);
     if (document instanceof Tree tree && !(consumed && hasEvent)) {
       documents.add(items.isEmpty() ? tree : tree.put("items", items));

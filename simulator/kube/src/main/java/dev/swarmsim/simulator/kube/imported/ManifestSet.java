@@ -101,6 +101,7 @@ public final class ManifestSet {
   private void split(String source, String text) {
     long line = 1;
     for (String document :
+        // Files that were joined have their byte order marks within the text.
         text.replace("\ufeff", "").replace("\r\n", "\n").split("(?m)^(?=---[ \t]*(#.*)?$)", -1)) {
       var origin =
           new ManifestOrigin(

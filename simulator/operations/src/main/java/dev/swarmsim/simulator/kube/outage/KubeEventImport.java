@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.machine.NodeSoftware.Start;
 import dev.swarmsim.simulator.outage.EventImport;
 import dev.swarmsim.simulator.outage.EventRecord;
 import dev.swarmsim.simulator.outage.OutageTimeline;
+import dev.swarmsim.simulator.outage.PastedText;
 import dev.swarmsim.simulator.outage.RealEvent;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.text.Prose;
@@ -46,11 +47,15 @@ public final class KubeEventImport implements EventImport {
           "Node Node(Not)?(Ready|Schedulable)|Deployment ScalingReplicaSet|StatefulSet"
               + " SuccessfulDelete");
 
+  /** The kinds that become steps, and whose message always has the same form. */
+  private static final List<String> WITH_KNOWN_MESSAGE =
+      List.of("Deployment ScalingReplicaSet", "Pod Scheduled", "Pod Pulling");
+
   /** An event is any object that names the object which it is about. */
   private record Shape(Consumer<Tree> events) implements JsonSearch.Finds {
     @Override
     public boolean isKey(String key) {
-      return key.equals("involvedObject") || key.equals("regarding");
+      return KubectlOutput.EVENT_KEYS.contains(key);
     }
 
     @Override
@@ -72,24 +77,25 @@ public final class KubeEventImport implements EventImport {
   @Override
   public boolean recognizes(String head) {
     // In a dump of one file, the events follow the nodes.
-    return SIGN.matcher(head).find() || head.contains("NodeList");
+    String clean = PastedText.clean(head);
+    return SIGN.matcher(clean).find() || clean.contains("NodeList");
   }
 
   /** Returns whether a text has the table that kubectl prints by default. */
   public static boolean isTable(String head) {
-    return TABLE.matcher(head).find();
+    return TABLE.matcher(PastedText.clean(head)).find();
   }
 
   @Override
   public void read(String source, String head, Reader text, EventRecord into) {
     var problems = new TreeMap<String, Set<String>>();
     Consumer<Tree> events = event -> add(event, into, problems);
-    if (YAML_OR_DUMP.matcher(head).find()) {
-      KubectlOutput.readEvents(text, events).ifPresent(where -> into.damaged(source, where));
-    } else {
-      JsonSearch.search(text, new Shape(events))
-          .ifPresent(line -> into.damaged(source, "at line " + line));
-    }
+    var clean = new PastedText(text);
+    into.unread(
+        source,
+        YAML_OR_DUMP.matcher(PastedText.clean(head)).find()
+            ? KubectlOutput.readEvents(clean, events)
+            : JsonSearch.search(clean, new Shape(events)));
     problems.forEach((sort, names) -> into.note("left out: " + sort + ": " + Prose.list(names)));
   }
 
@@ -100,7 +106,7 @@ public final class KubeEventImport implements EventImport {
     String object =
         (type.equals("Node") ? "" : first(event, about + "namespace", "metadata.namespace") + "/")
             + first(event, about + "name");
-    String message = first(event, "message", "note");
+    String message = first(event, "message", "note").replaceAll(" +", " ");
     boolean ofKubelet =
         first(
                 event,
@@ -112,7 +118,10 @@ public final class KubeEventImport implements EventImport {
     var values =
         new ArrayList<>(
             KubeEventKind.valuesOf(kind, message, first(event, "type").equals("Warning")));
-    if (!values.isEmpty()) {
+    if (values.isEmpty() && WITH_KNOWN_MESSAGE.contains(kind)) {
+      into.noteDamage(
+          "left out: an event %s about %s, whose message cannot be read".formatted(kind, object));
+    } else if (!values.isEmpty()) {
       values.add(object.matches(".*-\\d{1,4}") ? first(event, about + "uid") : "");
       values.add(first(event, about + "fieldPath").replaceAll("^[^{]*\\{|}$", ""));
       values.add(
@@ -130,7 +139,7 @@ public final class KubeEventImport implements EventImport {
             "metadata.creationTimestamp");
     long lastNanos =
         time(event, "series.lastObservedTime", "lastTimestamp", "deprecatedLastTimestamp");
-    if (firstNanos == 0 || kind.endsWith(" ")) {
+    if (firstNanos <= 0 || lastNanos < 0 || kind.endsWith(" ")) {
       problems
           .computeIfAbsent(
               "events without a valid time or a reason, about", sort -> new TreeSet<>())
@@ -165,18 +174,19 @@ public final class KubeEventImport implements EventImport {
 
   private static String first(Tree event, String... paths) {
     for (String path : paths) {
-      if (event.at(path) instanceof String text && !text.isEmpty()) {
-        return text;
+      if (event.at(path) instanceof String text && !text.isBlank()) {
+        return text.strip();
       }
     }
     return "";
   }
 
+  /** Returns 0 for no time, and -1 for an invalid one. */
   private static long time(Tree event, String... paths) {
     try {
       return Times.parse(first(event, paths));
     } catch (DateTimeException invalid) {
-      return 0;
+      return -1;
     }
   }
 

@@ -22,18 +22,40 @@ final class DockerEventLines implements JsonSearch.Finds {
   static final String TASK_NAME = "com.docker.swarm.task.name";
   static final String NODE_ID = "com.docker.swarm.node.id";
 
+  private static final String TYPES =
+      "node|service|container|network|image|volume|secret|config|daemon|plugin|builder";
+  private static final String OF_SWARM = "(node|service) (create|update|remove)";
+  private static final String OF_TASKS = "container (start|die|kill|health_status: unhealthy)";
   private static final String START =
-      "(\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,20}(?:Z|[+-]\\d\\d:\\d\\d))\\s+(node|service|container|network|image|volume|secret|config|daemon|plugin|builder)\\s+(health_status:"
-          + " unhealthy|[\\w-]++)";
+      "(\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,20}(?:Z|[+-]\\d\\d:\\d\\d))\\s+("
+          + TYPES
+          + ")\\s+(health_status: unhealthy|[\\w-]++)";
 
   /** Matches in any text with such events. */
   static final Pattern SIGN = Pattern.compile(START + "|timeNano\\\\*+\"\\s*:");
 
+  /** Where an event begins, also in lines that were joined. */
+  private static final Pattern BEFORE_START = Pattern.compile("(?=" + START + ")");
+
+  /** Matches in what remains of an event that could become a step. */
+  private static final Pattern FRAGMENT =
+      Pattern.compile(
+          "\\.(new|old) ?=|com\\.docker\\.swarm|\\b(node|service|container) ?\\w++"
+              + " ?\\w{12}|\\bname=[^()]{0,500}+\\)$");
+
   private static final Pattern LINE =
-      Pattern.compile(START + "(?::.*|\\s++(\\S++)(?:\\s++\\((.*)\\))?)$");
-  private static final Pattern ATTRIBUTE = Pattern.compile("(?:^|, )([\\w.]++)=([^,]*+)");
+      Pattern.compile(START + "(?::.*| ([^ (]++)(?: ?\\((.*)\\))?)");
+  private static final Pattern ATTRIBUTE = Pattern.compile("([\\w.]++) ?=(.*)");
   private static final Pattern CHANGE =
       Pattern.compile("(state|availability|role|replicas|image|updatestate)\\.(new|old)");
+
+  /** The attributes that dockerd gives a node or a service. */
+  private static final Pattern SWARM_ATTRIBUTE =
+      Pattern.compile(
+          "name=\\S*|state\\.(new|old)=(unknown|down|ready|disconnected)"
+              + "|availability\\.(new|old)=(active|pause|drain)|role\\.(new|old)=(manager|worker)"
+              + "|replicas\\.(new|old)=\\d+|(image|leader|reachability)\\.(new|old)=\\S*"
+              + "|updatestate\\.(new|old)=(unknown|updating|paused|completed|rollback_(started|paused|completed))");
 
   private final EventRecord record;
 
@@ -60,13 +82,12 @@ final class DockerEventLines implements JsonSearch.Finds {
   }
 
   static void read(String source, Reader text, EventRecord record) {
-    JsonSearch.search(text, new DockerEventLines(record))
-        .ifPresent(line -> record.damaged(source, "at line " + line));
+    record.unread(source, JsonSearch.search(text, new DockerEventLines(record)));
   }
 
   @Override
   public boolean isKey(String key) {
-    return key.equals("timeNano");
+    return key.equals("timeNano") || key.equals("Actor");
   }
 
   @Override
@@ -75,12 +96,23 @@ final class DockerEventLines implements JsonSearch.Finds {
   }
 
   @Override
+  public boolean isFragment(String line) {
+    return FRAGMENT.matcher(line).find();
+  }
+
+  @Override
   public boolean line(String text) {
-    try {
-      return addText(text);
-    } catch (DateTimeException | ArithmeticException malformed) {
-      return false;
+    // The first part is the prefix of a log, if the line has one.
+    String[] parts = BEFORE_START.split(" " + text.replaceAll("\\s+", " "), -1);
+    boolean whole = parts.length > 1 && !isFragment(parts[0]);
+    for (int i = 1; i < parts.length; i++) {
+      try {
+        whole &= addText(parts[i].strip());
+      } catch (DateTimeException | ArithmeticException malformed) {
+        whole = false;
+      }
     }
+    return whole;
   }
 
   @Override
@@ -90,41 +122,58 @@ final class DockerEventLines implements JsonSearch.Finds {
         && event.get("Actor") instanceof Map<?, ?> actor) {
       // The action of an exec ends with its command, which may have a password.
       String kind = event.get("Type") + " " + action.replaceFirst("(?s):(?! unhealthy$).*", "");
-      addEvent(
+      return addEvent(
           nanos.longValue(),
           kind,
           String.valueOf(actor.get("ID")),
           actor.get("Attributes") instanceof Map<?, ?> attributes ? attributes : Map.of());
-      return true;
     }
     return false;
   }
 
   private boolean addText(String text) {
     Matcher line = LINE.matcher(text);
-    if (!line.find()) {
+    if (!line.matches()) {
       return false;
     }
     var attributes = new TreeMap<String, String>();
-    ATTRIBUTE
-        .matcher(Objects.requireNonNullElse(line.group(5), ""))
-        .results()
-        .forEach(pair -> attributes.putIfAbsent(pair.group(1), pair.group(2)));
-    if (attributes.isEmpty() && line.group(2).matches("node|service")) {
-      return false;
+    for (String part : Objects.requireNonNullElse(line.group(5), "").split(",", -1)) {
+      Matcher pair = ATTRIBUTE.matcher(part.strip());
+      if (pair.matches()) {
+        attributes.putIfAbsent(pair.group(1), pair.group(2).strip());
+      } else if (line.group(2).matches("node|service")) {
+        // Only the labels of other objects can have commas.
+        return false;
+      }
     }
     long nanos = RealEvent.nanosOf(OffsetDateTime.parse(line.group(1)).toInstant());
-    addEvent(
+    return addEvent(
         nanos,
         line.group(2) + " " + line.group(3),
         Objects.requireNonNullElse(line.group(4), ""),
         attributes);
-    return true;
   }
 
-  /** The other attributes of a container are its labels, which may be private. */
-  private void addEvent(long nanos, String kind, String id, Map<?, ?> attributes) {
-    if (kind.matches("container (start|die|kill|health_status: unhealthy)")
+  /** Returns whether an event has the form in which dockerd writes those of its kind. */
+  private static boolean isWhole(String kind, Map<?, ?> attributes) {
+    if (kind.matches(OF_TASKS)) {
+      return attributes.containsKey("name") || attributes.containsKey(TASK_ID);
+    } else if (!kind.matches("(node|service) .*")) {
+      return kind.matches("(" + TYPES + ") .*");
+    }
+    return kind.matches(OF_SWARM)
+        && attributes.containsKey("name")
+        && attributes.entrySet().stream()
+            .allMatch(
+                pair -> SWARM_ATTRIBUTE.matcher(pair.getKey() + "=" + pair.getValue()).matches());
+  }
+
+  /**
+   * Adds an event, and returns whether it is whole. The other attributes of a container are its
+   * labels, which may be private.
+   */
+  private boolean addEvent(long nanos, String kind, String id, Map<?, ?> attributes) {
+    if (kind.matches(OF_TASKS)
         && attributes.containsKey(TASK_ID)
         && !"9".equals(attributes.get("signal"))) {
       List<String> pairs =
@@ -134,7 +183,7 @@ final class DockerEventLines implements JsonSearch.Finds {
               .toList();
       record.add(
           new RealEvent(nanos, kind, String.valueOf(attributes.get(TASK_ID)), pairs, 1, nanos));
-    } else if (kind.matches("(node|service) (create|update|remove)")) {
+    } else if (kind.matches(OF_SWARM)) {
       var pairs = new TreeSet<String>();
       attributes.forEach((key, value) -> {
         if (key.equals("name") || CHANGE.matcher(key.toString()).matches()) {
@@ -145,5 +194,6 @@ final class DockerEventLines implements JsonSearch.Finds {
     } else {
       record.add(new RealEvent(nanos, kind, "", List.of(), 1, nanos));
     }
+    return isWhole(kind, attributes);
   }
 }

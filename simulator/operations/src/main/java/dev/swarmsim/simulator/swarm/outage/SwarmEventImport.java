@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.machine.NodeSoftware.Start;
 import dev.swarmsim.simulator.outage.EventImport;
 import dev.swarmsim.simulator.outage.EventRecord;
 import dev.swarmsim.simulator.outage.OutageTimeline;
+import dev.swarmsim.simulator.outage.PastedText;
 import dev.swarmsim.simulator.outage.RealEvent;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import java.io.Reader;
@@ -18,12 +19,12 @@ import java.util.function.Consumer;
 public final class SwarmEventImport implements EventImport {
   @Override
   public boolean recognizes(String head) {
-    return DockerEventLines.SIGN.matcher(head).find();
+    return DockerEventLines.SIGN.matcher(PastedText.clean(head)).find();
   }
 
   @Override
   public void read(String source, String head, Reader text, EventRecord into) {
-    DockerEventLines.read(source, text, into);
+    DockerEventLines.read(source, new PastedText(text), into);
   }
 
   @Override
