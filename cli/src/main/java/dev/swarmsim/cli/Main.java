@@ -9,7 +9,6 @@ import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.LineFeedWriter;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +69,7 @@ public final class Main {
         terminals.contains("out"),
         terminals.contains("err"),
         terminals.contains("in"),
-        new InputStreamReader(System.in, StandardCharsets.UTF_8),
+        System.in,
         interrupt::pressed,
         System.getProperty("swarmsim.command", "swarmsim"));
   }

@@ -4,8 +4,9 @@ import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.text.LineFeedWriter;
 import dev.swarmsim.simulator.imported.HashKeys;
-import java.io.StringReader;
+import java.io.ByteArrayInputStream;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ public final class TestTerminal {
   private boolean terminal;
   private BooleanSupplier interrupted = () -> false;
   private String command = "swarmsim";
-  private String typed = "";
+  private byte[] typed = {};
   private Predicate<String> interruptingError = printed -> false;
 
   /** Returns a terminal that keeps no failing runs, unless a test names a directory. */
@@ -65,7 +66,12 @@ public final class TestTerminal {
 
   /** Sets the program's standard input. */
   public TestTerminal typing(String text) {
-    typed = text;
+    return piping(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Sets the bytes of the program's standard input. */
+  public TestTerminal piping(byte[] bytes) {
+    typed = bytes;
     return this;
   }
 
@@ -84,7 +90,7 @@ public final class TestTerminal {
             terminal,
             terminal,
             terminal,
-            new StringReader(typed),
+            new ByteArrayInputStream(typed),
             () -> interrupted.getAsBoolean() || interruptingError.test(err.toString()),
             command);
     int exitCode =

@@ -13,8 +13,8 @@ import dev.swarmsim.testkit.ClientSweep;
 import dev.swarmsim.testkit.ServedCluster;
 import dev.swarmsim.testkit.SimulatedKubernetes;
 import dev.swarmsim.testkit.SimulatedSwarm;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -337,7 +337,7 @@ final class FailingUses {
             false,
             false,
             false,
-            new StringReader("Planted7typed\n"),
+            new ByteArrayInputStream("Planted7typed\n".getBytes(StandardCharsets.UTF_8)),
             interrupted,
             "swarmsim");
     return new Swarmsim(new WorldSimulator(), context)

@@ -4,8 +4,8 @@ import dev.swarmsim.cli.Swarmsim;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.WorldSimulator;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
-import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.net.InetAddress;
@@ -89,7 +89,7 @@ final class ResidentProgram implements AutoCloseable {
               false,
               false,
               false,
-              Reader.nullReader(),
+              InputStream.nullInputStream(),
               () -> !untilSignal.isAlive(),
               "swarmsim");
       int exitCode =

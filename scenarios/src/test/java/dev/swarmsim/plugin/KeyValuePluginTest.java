@@ -8,10 +8,11 @@ import dev.swarmsim.cli.Swarmsim;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;
@@ -171,7 +172,13 @@ class KeyValuePluginTest {
     var out = new PrintWriter(text, true);
     var context =
         new CliContext(
-            new TreeMap<>(), false, false, false, new StringReader(input), () -> false, "swarmsim");
+            new TreeMap<>(),
+            false,
+            false,
+            false,
+            new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+            () -> false,
+            "swarmsim");
     return new Printed(
         new Swarmsim(new WorldSimulator(), context).execute(out, out, arguments), text.toString());
   }

@@ -12,8 +12,8 @@ import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
-import java.io.Reader;
 import java.io.StringWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -140,7 +140,13 @@ network: {wire: direct}
             directory.resolve("quiet.yaml"), QUIET.formatted(orchestrator, minutes) + steps);
     var context =
         new CliContext(
-            new TreeMap<>(), false, false, false, Reader.nullReader(), () -> false, "swarmsim");
+            new TreeMap<>(),
+            false,
+            false,
+            false,
+            InputStream.nullInputStream(),
+            () -> false,
+            "swarmsim");
     var text = new StringWriter();
     var output = new PrintWriter(text);
     var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -15,7 +15,6 @@ import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,7 +64,13 @@ class ImportsAtRestTest {
     Path run = Files.writeString(directory.resolve("rest.yaml"), scenario);
     var context =
         new CliContext(
-            new TreeMap<>(), false, false, false, Reader.nullReader(), () -> false, "swarmsim");
+            new TreeMap<>(),
+            false,
+            false,
+            false,
+            InputStream.nullInputStream(),
+            () -> false,
+            "swarmsim");
     var out = new StringWriter();
     var writer = new PrintWriter(out, true);
 

@@ -7,8 +7,8 @@ import dev.swarmsim.cli.Swarmsim;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.WorldSimulator;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
-import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,7 +76,7 @@ class SweptProgramsTest {
             false,
             false,
             false,
-            Reader.nullReader(),
+            InputStream.nullInputStream(),
             () -> false,
             "swarmsim");
     new Swarmsim(new WorldSimulator(), context)

@@ -18,8 +18,8 @@ import dev.swarmsim.testkit.SimulatedKubernetes;
 import dev.swarmsim.testkit.SimulatedSwarm;
 import dev.swarmsim.testkit.SwarmCampaign;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
-import java.io.Reader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -163,7 +163,7 @@ class SpoiledScenarioTest {
             false,
             false,
             false,
-            Reader.nullReader(),
+            InputStream.nullInputStream(),
             () -> false,
             "swarmsim");
     var nowhere = new PrintWriter(Writer.nullWriter());

@@ -1,12 +1,19 @@
 package dev.swarmsim.browser.jdk;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.swarmsim.browser.compile.Addition;
 import dev.swarmsim.browser.compile.Patch;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.MalformedInputException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.zip.Deflater;
@@ -167,6 +174,63 @@ final class BytePatches {
         size += Character.toChars(malformed ? 0xfffd : point, chars, size);
       }
       return CharBuffer.wrap(chars, 0, size);
+    }
+  }
+
+  /**
+   * TeaVM has no UTF-32, which SnakeYAML looks up when it is loaded. ASCII rejects such a text at
+   * its first character that needs more, and the parsers reject its zeros.
+   */
+  @Patch("java.nio.charset.Charset")
+  static class MissingUtf32 {
+    static native Charset originalForName(String name);
+
+    public static Charset forName(String name) {
+      return originalForName(name.startsWith("UTF-32") ? "US-ASCII" : name);
+    }
+  }
+
+  /** TeaVM loops for ever at malformed input that its decoder reports. */
+  @Patch("java.io.InputStreamReader")
+  static class ReportedMalformedInput {
+    InputStream stream;
+    CharsetDecoder decoder;
+    private CharBuffer whole;
+
+    native int originalRead(char[] chars, int offset, int length);
+
+    public int read(char[] chars, int offset, int length) throws IOException {
+      if (!decoder.malformedInputAction().equals(CodingErrorAction.REPORT)) {
+        return originalRead(chars, offset, length);
+      }
+      if (whole == null) {
+        whole = CharBuffer.wrap(decode(stream.readAllBytes(), decoder.charset()).toCharArray());
+      }
+      int count = Math.min(length, whole.remaining());
+      whole.get(chars, offset, count);
+      return count == 0 && length > 0 ? -1 : count;
+    }
+
+    private String decode(byte[] bytes, Charset charset) throws MalformedInputException {
+      String text;
+      boolean isWhole;
+      if (charset.name().startsWith("UTF-16")) {
+        // TeaVM's UTF-16 does not keep surrogate pairs.
+        int high = charset.name().endsWith("LE") ? 1 : 0;
+        char[] units = new char[bytes.length / 2];
+        for (int i = 0; i < units.length; i++) {
+          units[i] = (char) ((bytes[2 * i + high] << 8) | (bytes[2 * i + 1 - high] & 0xff));
+        }
+        text = new String(units);
+        isWhole = bytes.length % 2 == 0 && new String(text.getBytes(UTF_8), UTF_8).equals(text);
+      } else {
+        text = new String(bytes, charset);
+        isWhole = Arrays.equals(bytes, text.getBytes(charset));
+      }
+      if (!isWhole) {
+        throw new MalformedInputException(1);
+      }
+      return text;
     }
   }
 

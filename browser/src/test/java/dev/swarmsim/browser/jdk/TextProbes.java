@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.swarmsim.simulator.scenario.FileText;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -271,6 +272,13 @@ final class TextProbes {
         () -> UTF_8.decode(ByteBuffer.wrap(utf8)),
         () -> new String(utf8, ISO_8859_1),
         () -> new String(utf8, US_ASCII));
+    p.show(
+        "files",
+        HexFormat.of().formatHex(utf8) + " " + text,
+        () -> FileText.of(utf8),
+        () -> FileText.of(("\ufeff" + text.repeat(500)).getBytes(UTF_8)).hashCode(),
+        () -> FileText.of(HexFormat.of().parseHex("fffe4100" + p.text(4, "4100|e900|3dd800de"))),
+        () -> FileText.of(HexFormat.of().parseHex("feff" + p.text(4, "0041|00e9|d83dde00|dc00"))));
     String query = p.text(4, "%|%2F|%c3|%A9|+|a|é|z|?|/");
     p.show(
         "URLs",

@@ -1,6 +1,9 @@
 package dev.swarmsim.cli.command;
 
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -22,14 +25,25 @@ public record CliContext(
     boolean outputIsTerminal,
     boolean errorsAreTerminal,
     boolean inputIsTerminal,
-    Reader input,
+    InputStream input,
     BooleanSupplier interrupted,
     String command) {
 
   /** Returns a context without terminal, environment, input or interruption. */
   public static CliContext none() {
     return new CliContext(
-        new TreeMap<>(), false, false, false, Reader.nullReader(), () -> false, "swarmsim");
+        new TreeMap<>(),
+        false,
+        false,
+        false,
+        InputStream.nullInputStream(),
+        () -> false,
+        "swarmsim");
+  }
+
+  /** Returns standard input for a dialogue, in which each line is available once it is typed. */
+  public Reader keyboard() {
+    return new InputStreamReader(input, StandardCharsets.UTF_8);
   }
 
   /**

@@ -40,7 +40,7 @@ public final class StepCommand extends CliCommand {
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
     var shell = new StepShell(scenario, selection.options(), this::print, System::nanoTime);
-    try (var input = new BufferedReader(context.input())) {
+    try (var input = new BufferedReader(context.keyboard())) {
       while (shell.open()) {
         if (context.inputIsTerminal()) {
           printText(shell.prompt());

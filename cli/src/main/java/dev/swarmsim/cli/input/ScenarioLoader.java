@@ -8,6 +8,7 @@ import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.lesson.Course;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.scenario.FileLimit;
+import dev.swarmsim.simulator.scenario.FileText;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
@@ -17,7 +18,6 @@ import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -161,8 +161,7 @@ public final class ScenarioLoader {
         return reader.read(file);
       }
       byte[] bytes = FileLimit.ofScenario(file).read(file);
-      if (!isYaml(file)
-          && LINK_IN_FILE.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).find()) {
+      if (!isYaml(file) && LINK_IN_FILE.matcher(FileText.of(bytes)).find()) {
         throw error(
             "\"%1$s\" has links, and is no scenario\n  mark them with: swarmsim run EXERCISE --answers %1$s"
                 .formatted(file));

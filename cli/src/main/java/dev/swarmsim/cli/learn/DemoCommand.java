@@ -75,7 +75,7 @@ public final class DemoCommand extends CliCommand {
                     inputs)
                 .runSetupAlone());
     boolean interactive = !noPause && context.inputIsTerminal() && context.outputIsTerminal();
-    var pager = new Pager(interactive, context.input(), context.interrupted(), this::print);
+    var pager = new Pager(interactive, context.keyboard(), context.interrupted(), this::print);
     try {
       new TerminalLesson(sitting, simulator.reader(), paint(context), pager)
           .run(Seeds.format(usedSeed), context.command());

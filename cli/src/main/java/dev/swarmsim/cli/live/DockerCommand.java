@@ -2,16 +2,11 @@ package dev.swarmsim.cli.live;
 
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
-import dev.swarmsim.cli.command.ExitCode;
-import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.command.PipedInput;
 import dev.swarmsim.simulator.docker.StackVariables;
 import dev.swarmsim.simulator.scenario.Capability;
-import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.json.Json;
-import java.io.IOException;
-import java.io.Reader;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,7 +113,7 @@ public final class DockerCommand extends CliCommand {
     if (context.inputIsTerminal() || words.stream().noneMatch(READING::contains)) {
       return quoted(words.stream());
     }
-    String input = input(context);
+    String input = words.contains("stack") ? PipedInput.text(context) : PipedInput.content(context);
     List<String> variables = StackVariables.assignments(words, input, context.environment());
     return quoted(Stream.concat(variables.stream(), words.stream()))
         + " <<< "
@@ -127,23 +122,5 @@ public final class DockerCommand extends CliCommand {
 
   static String quoted(Stream<String> words) {
     return words.map(DockerCommandLine::quote).collect(Collectors.joining(" "));
-  }
-
-  /** Reads all of standard input. */
-  static String input(CliContext context) {
-    var text = new StringWriter();
-    try (Reader input = context.input()) {
-      char[] buffer = new char[8192];
-      for (int read = input.read(buffer); read >= 0; read = input.read(buffer)) {
-        text.write(buffer, 0, read);
-        if (text.getBuffer().length() > FileLimit.COMMAND_INPUT.maxBytes()) {
-          throw FileLimit.COMMAND_INPUT.exceeded();
-        }
-      }
-    } catch (IOException unreadable) {
-      throw new UserErrorException(
-          ExitCode.USAGE, "cannot read standard input: " + unreadable.getMessage());
-    }
-    return text.toString();
   }
 }

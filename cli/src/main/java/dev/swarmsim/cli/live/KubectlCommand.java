@@ -2,12 +2,12 @@ package dev.swarmsim.cli.live;
 
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
-import dev.swarmsim.simulator.kubectl.KubectlCli;
+import dev.swarmsim.cli.command.PipedInput;
+import dev.swarmsim.cli.input.KubectlFiles;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,9 +74,9 @@ public final class KubectlCommand extends CliCommand {
     String line = DockerCommand.quoted(words.stream());
     if (!context.inputIsTerminal()
         && words.stream().takeWhile(word -> !word.equals("--")).anyMatch(READING::contains)) {
-      line += " <<< " + DockerCommandLine.quote(DockerCommand.input(context));
+      line += " <<< " + DockerCommandLine.quote(PipedInput.text(context));
     }
-    SortedMap<String, String> files = KubectlCli.filesOf(words, Path.of("").toAbsolutePath());
+    SortedMap<String, String> files = KubectlFiles.of(words);
     Map<?, ?> printed =
         (Map<?, ?>)
             Json.parse(

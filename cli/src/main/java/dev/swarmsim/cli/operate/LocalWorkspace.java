@@ -1,10 +1,10 @@
 package dev.swarmsim.cli.operate;
 
 import dev.swarmsim.cli.command.CliContext;
-import dev.swarmsim.cli.command.ExitCode;
-import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.cli.command.PipedInput;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
@@ -13,9 +13,6 @@ import dev.swarmsim.simulator.stack.ComposeLoader;
 import dev.swarmsim.simulator.swarm.plan.PlannedCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -41,7 +38,7 @@ final class LocalWorkspace implements Workspace {
   private final Consumer<Path> opened;
 
   /** Each file is read once, since it may be a pipe. */
-  private final Map<String, Optional<String>> texts = new HashMap<>();
+  private final Map<String, Optional<String>> contents = new HashMap<>();
 
   /**
    * @param opened receives each file before it is read
@@ -60,7 +57,7 @@ final class LocalWorkspace implements Workspace {
         name -> Optional.ofNullable(variables.computeIfAbsent(name, exported::get));
     if (new PlannedCommand(words, variables, this).deploysStack()) {
       try {
-        new ComposeLoader(this::read, environment, warning -> {}).load(resolveComposeFiles(words));
+        new ComposeLoader(this::text, environment, warning -> {}).load(resolveComposeFiles(words));
       } catch (ComposeException | UncheckedIOException invalid) {
         // With the variables read so far, the command reaches the same error and reports it.
       }
@@ -70,7 +67,7 @@ final class LocalWorkspace implements Workspace {
           .results()
           .forEach(bare -> variables.computeIfAbsent(bare.group(1), exported::get));
       if (List.of("secret", "config").contains(words.getFirst()) && words.getLast().equals("-")) {
-        words.addAll(List.of("<<<", standardInput()));
+        words.addAll(List.of("<<<", PipedInput.content(context)));
       }
     }
     variables.keySet().removeIf(name -> !DockerCommandLine.isAssignment(name + "="));
@@ -99,34 +96,16 @@ final class LocalWorkspace implements Workspace {
   private String resolve(String file) {
     String absolute = Path.of(file).toAbsolutePath().normalize().toString();
     if (file.equals("-")) {
-      texts.computeIfAbsent(absolute, name -> Optional.of(standardInput()));
+      contents.computeIfAbsent(absolute, name -> Optional.of(PipedInput.text(context)));
     } else if (!Files.exists(Path.of(file))) {
       throw ScenarioLoader.missing(Path.of(file));
     }
     return absolute;
   }
 
-  String standardInput() {
-    var text = new StringBuilder();
-    char[] buffer = new char[8192];
-    try {
-      for (int count = context.input().read(buffer);
-          count >= 0;
-          count = context.input().read(buffer)) {
-        if (text.append(buffer, 0, count).length() > FileLimit.COMMAND_INPUT.maxBytes()) {
-          throw FileLimit.COMMAND_INPUT.exceeded();
-        }
-      }
-    } catch (IOException unreadable) {
-      throw new UserErrorException(
-          ExitCode.USAGE, "cannot read standard input: " + IoErrorText.of(unreadable));
-    }
-    return text.toString();
-  }
-
   @Override
   public synchronized Optional<String> read(String path) {
-    return texts.computeIfAbsent(path, this::load);
+    return contents.computeIfAbsent(path, this::load);
   }
 
   private Optional<String> load(String path) {
@@ -136,25 +115,12 @@ final class LocalWorkspace implements Workspace {
         return Optional.empty();
       }
       opened.accept(file);
-      return Optional.of(decode(FileLimit.COMMAND_INPUT.read(file)));
+      return Optional.of(FileContent.of(FileLimit.COMMAND_INPUT.read(file)));
     } catch (InvalidPathException impossible) {
       return Optional.empty();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(
           "read " + path + ": " + IoErrorText.of(unreadable), unreadable);
-    }
-  }
-
-  /** Decodes UTF-8 or, after its byte order mark, UTF-16. A binary secret keeps its length. */
-  private static String decode(byte[] bytes) {
-    char mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    try {
-      return (mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-          .newDecoder()
-          .decode(ByteBuffer.wrap(bytes))
-          .toString();
-    } catch (CharacterCodingException binary) {
-      return new String(bytes, StandardCharsets.ISO_8859_1).replaceAll("[^\\p{Print}\\s]", "?");
     }
   }
 }

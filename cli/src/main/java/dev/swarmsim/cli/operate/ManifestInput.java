@@ -3,9 +3,9 @@ package dev.swarmsim.cli.operate;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
-import dev.swarmsim.cli.operate.source.SavedFile;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.scenario.FileLimit;
+import dev.swarmsim.simulator.scenario.FileText;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,12 +35,14 @@ final class ManifestInput {
     var texts = new LinkedHashMap<String, String>();
     long size = 0;
     for (Path path : paths) {
+      Path reading = path;
       try {
         if (path.toString().equals("-")) {
-          texts.putIfAbsent(STANDARD_INPUT, SavedFile.read(STANDARD_INPUT, context.input()).text());
+          texts.putIfAbsent(STANDARD_INPUT, FileText.of(LIMIT.readAll(context.input())));
           continue;
         }
         for (Path file : files(path, recursive)) {
+          reading = file;
           opened.accept(file);
           String text = LIMIT.readText(file);
           texts.put(file.toString(), text);
@@ -51,7 +53,7 @@ final class ManifestInput {
         }
       } catch (IOException unreadable) {
         throw new UserErrorException(
-            ExitCode.USAGE, "cannot read \"" + path + "\": " + IoErrorText.of(unreadable));
+            ExitCode.USAGE, "cannot read \"" + reading + "\": " + IoErrorText.of(unreadable));
       }
     }
     return texts;

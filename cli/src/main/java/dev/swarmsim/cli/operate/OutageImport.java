@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** {@code import --events}: reads events, and writes them with their cluster as a scenario. */
@@ -46,6 +47,10 @@ final class OutageImport {
           read(text);
           return false;
         });
+    var leftOut = new TreeMap<String, List<String>>();
+    files.forEachLeftOut(
+        (kind, name) -> leftOut.computeIfAbsent(kind, _ -> new ArrayList<>()).add(name));
+    leftOut.forEach((kind, names) -> record.note("left out: " + kind + ": " + Prose.list(names)));
     if (record.size() == 0) {
       var lines = new ArrayList<>(record.notes());
       lines.addFirst(

@@ -2,7 +2,9 @@ package dev.swarmsim.cli.operate;
 
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.PipedInput;
 import dev.swarmsim.cli.command.Simulator;
+import dev.swarmsim.cli.input.KubectlFiles;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.operate.kube.Kustomization;
 import dev.swarmsim.simulator.advisor.Advisor;
@@ -208,10 +210,10 @@ public final class PlanCommand extends AssumingCommand {
             + kustomization
                 .map(directory -> " -k " + DockerCommandLine.quote(directory.toString()))
                 .orElse("");
-    SortedMap<String, String> files = KubectlCli.filesOf(typed, Path.of("").toAbsolutePath());
+    SortedMap<String, String> files = KubectlFiles.of(typed);
     files.keySet().forEach(path -> protect(Path.of(path)));
     if (!typed.contains("<<<") && nameStandardInput(typed)) {
-      files.put(STANDARD_INPUT, new LocalWorkspace(context, this::protect).standardInput());
+      files.put(STANDARD_INPUT, PipedInput.text(context));
     }
     kustomization.ifPresent(directory -> {
       typed.addAll(List.of("-f", "kustomized.yaml"));

@@ -9,10 +9,11 @@ import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.simulator.lesson.Course;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.io.PrintWriter;
-import java.io.Reader;
-import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -219,18 +220,18 @@ class DemoCommandTest {
   }
 
   /** Types the lines one by one, and presses Enter in between whenever a screen is full. */
-  private Reader keyboard(String typed) {
+  private InputStream keyboard(String typed) {
     Iterator<String> lines = typed.lines().iterator();
-    return new StringReader("") {
+    return new ByteArrayInputStream(new byte[0]) {
       @Override
-      public int read(char[] buffer, int offset, int length) {
+      public synchronized int read(byte[] buffer, int offset, int length) {
         boolean paging = out.toString().endsWith("-- Enter shows more --\n");
         if (!paging && !lines.hasNext()) {
           return -1;
         }
-        String line = (paging ? "" : lines.next()) + "\n";
-        line.getChars(0, line.length(), buffer, offset);
-        return line.length();
+        byte[] line = ((paging ? "" : lines.next()) + "\n").getBytes(StandardCharsets.UTF_8);
+        System.arraycopy(line, 0, buffer, offset, line.length);
+        return line.length;
       }
     };
   }

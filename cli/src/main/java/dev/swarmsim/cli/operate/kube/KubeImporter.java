@@ -137,9 +137,7 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
           }
           return false;
         });
-    input
-        .unopened()
-        .forEach(name -> collector.leaveOut("inner archives and unreadable files", name));
+    input.forEachLeftOut(collector::leaveOut);
     return collector.capture(collector.savedAt(modified.last()));
   }
 

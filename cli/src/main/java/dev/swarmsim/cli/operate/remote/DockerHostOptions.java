@@ -2,6 +2,7 @@ package dev.swarmsim.cli.operate.remote;
 
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.JsonTree;
+import dev.swarmsim.simulator.scenario.FileText;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
 import java.io.IOException;
@@ -213,7 +214,7 @@ public final class DockerHostOptions {
 
   private static JsonTree json(Path file) {
     try {
-      String text = Files.readString(file).replace("\ufeff", "");
+      String text = FileText.of(Files.readAllBytes(file));
       return new JsonTree(text.isBlank() ? null : Json.parse(text));
     } catch (IOException | JsonException invalid) {
       throw new ImportException(

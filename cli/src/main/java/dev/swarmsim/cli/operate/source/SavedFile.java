@@ -6,27 +6,20 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** A file or standard input, read as a whole. */
 public record SavedFile(String name, String text, Instant modified) {
-  /** Reads a file, or the JSON and text files directly in a directory. */
-  static List<SavedFile> read(Path path) throws IOException {
-    var saved = new ArrayList<SavedFile>();
-    for (Path file : files(path)) {
-      saved.add(
-          new SavedFile(
-              file.toString(),
-              FileLimit.DOCKER_OUTPUT.readText(file),
-              Files.getLastModifiedTime(file).toInstant()));
-    }
-    return saved;
+  static SavedFile read(Path file) throws IOException {
+    return new SavedFile(
+        file.toString(),
+        FileLimit.DOCKER_OUTPUT.readText(file),
+        Files.getLastModifiedTime(file).toInstant());
   }
 
   /** Reads a stream to its end. */
-  public static SavedFile read(String name, Reader input) throws IOException {
+  static SavedFile read(String name, Reader input) throws IOException {
     var text = new StringBuilder();
     char[] buffer = new char[1 << 16];
     for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
@@ -37,7 +30,8 @@ public record SavedFile(String name, String text, Instant modified) {
     return new SavedFile(name, text.toString(), Instant.now());
   }
 
-  private static List<Path> files(Path path) throws IOException {
+  /** Returns a file itself, or the JSON and text files directly in a directory. */
+  static List<Path> filesOf(Path path) throws IOException {
     if (!Files.isDirectory(path)) {
       return List.of(path);
     }

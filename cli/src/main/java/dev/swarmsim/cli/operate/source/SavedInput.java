@@ -5,6 +5,7 @@ import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.archive.ArchiveFiles;
 import dev.swarmsim.simulator.archive.UnsupportedInputException;
 import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.scenario.FileText;
 import dev.swarmsim.simulator.text.Prose;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -13,11 +14,9 @@ import java.io.FileInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -76,6 +76,7 @@ public final class SavedInput implements AutoCloseable {
   private final Map<Path, SavedText> piped = new HashMap<>();
 
   private final Set<String> unopened = new TreeSet<>();
+  private final Set<String> undecoded = new TreeSet<>();
   private boolean hasArchive;
   private boolean verified;
   private long bytes;
@@ -106,6 +107,13 @@ public final class SavedInput implements AutoCloseable {
     return Collections.unmodifiableSet(unopened);
   }
 
+  /** Passes on the kind and the name of each file that a walk could not read. */
+  public void forEachLeftOut(BiConsumer<String, String> action) {
+    unopened.forEach(name -> action.accept("inner archives and unreadable files", name));
+    undecoded.forEach(
+        name -> action.accept("files that are binary, or that you must save as UTF-8", name));
+  }
+
   /** Reads the named files, and those directly in the named directories, as a whole. */
   public List<SavedFile> topFiles() {
     var saved = new ArrayList<SavedFile>();
@@ -114,13 +122,21 @@ public final class SavedInput implements AutoCloseable {
         if (isPiped(path)) {
           saved.add(SavedFile.read(pipe(path).name(), pipe(path).content()));
         } else {
-          saved.addAll(SavedFile.read(path));
+          SavedFile.filesOf(path).forEach(file -> saved.add(whole(file)));
         }
       } catch (IOException failed) {
-        throw unreadable(path, failed);
+        throw unreadable(path.toString(), failed);
       }
     }
     return saved;
+  }
+
+  private static SavedFile whole(Path file) {
+    try {
+      return SavedFile.read(file);
+    } catch (IOException failed) {
+      throw unreadable(file.toString(), failed);
+    }
   }
 
   /**
@@ -148,9 +164,9 @@ public final class SavedInput implements AutoCloseable {
           return true;
         }
       } catch (IOException failed) {
-        throw unreadable(path, failed);
+        throw unreadable(path.toString(), failed);
       } catch (UncheckedIOException failed) {
-        throw unreadable(path, failed.getCause());
+        throw unreadable(path.toString(), failed.getCause());
       }
     }
     return false;
@@ -178,7 +194,7 @@ public final class SavedInput implements AutoCloseable {
         }
       }
     } catch (IOException failed) {
-      throw unreadable(path, failed);
+      throw unreadable(path.toString(), failed);
     }
   }
 
@@ -241,13 +257,13 @@ public final class SavedInput implements AutoCloseable {
         Prose.oneLine("cannot read \"%s\": %s; copy or create it again".formatted(name, problem)));
   }
 
-  private static ImportException unreadable(Path path, IOException failed) {
+  private static ImportException unreadable(String path, IOException failed) {
     return new ImportException(
         "cannot read \"%s\": %s%s"
             .formatted(
                 path,
                 IoErrorText.of(failed),
-                path.toString().matches("(tcp|ssh|unix):.*") ? "; put -H before an address" : ""));
+                path.matches("(tcp|ssh|unix):.*") ? "; put -H before an address" : ""));
   }
 
   private static boolean isPiped(Path path) {
@@ -257,20 +273,15 @@ public final class SavedInput implements AutoCloseable {
 
   private SavedText pipe(Path path) throws IOException {
     if (!piped.containsKey(path)) {
+      boolean isStandard = path.toString().equals("-");
+      var in =
+          new BufferedInputStream(
+              isStandard ? context.input() : new FileInputStream(path.toFile()));
+      if (ArchiveFiles.isCompressed(in) || ArchiveFiles.isArchive(in)) {
+        throw new IOException("an archive cannot come through a pipe; name its file");
+      }
       piped.put(
-          path,
-          path.toString().equals("-")
-              ? text("standard input", true, Instant.now(), context.input())
-              : text(
-                  path.toString(),
-                  true,
-                  Instant.now(),
-                  decoded(new FileInputStream(path.toFile()))));
-    }
-    String head = piped.get(path).head();
-    // The signatures of gzip, zip and tar.
-    if (head.startsWith("\037") || head.startsWith("PK\003") || head.contains("\0ustar")) {
-      throw new IOException("an archive cannot come through a pipe; name its file");
+          path, text(isStandard ? "standard input" : path.toString(), true, Instant.now(), in));
     }
     return piped.get(path);
   }
@@ -280,7 +291,7 @@ public final class SavedInput implements AutoCloseable {
         InputStream in = ArchiveFiles.decompressed(raw)) {
       if (!ArchiveFiles.isArchive(in)) {
         return selected.test(
-            text(file.toString(), true, Files.getLastModifiedTime(file).toInstant(), decoded(in)));
+            text(file.toString(), true, Files.getLastModifiedTime(file).toInstant(), in));
       }
       hasArchive = true;
       return !ArchiveFiles.read(
@@ -331,8 +342,18 @@ public final class SavedInput implements AutoCloseable {
       unopened.add(name);
       return false;
     }
-    SavedText text = text(name, false, modified, decoded(plain.get()));
-    return text.head().indexOf(0) < 0 && selected.test(text);
+    SavedText text;
+    try {
+      text = text(name, false, modified, plain.get());
+    } catch (FileText.NotTextException other) {
+      undecoded.add(name);
+      return false;
+    }
+    try {
+      return text.head().indexOf(0) < 0 && selected.test(text);
+    } catch (UncheckedIOException failed) {
+      throw unreadable(name, failed.getCause());
+    }
   }
 
   /** An inner archive may be a backup or an older dump. */
@@ -353,19 +374,9 @@ public final class SavedInput implements AutoCloseable {
     }
   }
 
-  /** Decodes UTF-8, or UTF-16 as PowerShell writes it. */
-  private Reader decoded(InputStream raw) throws IOException {
-    var in = new BufferedInputStream(new Counted(raw));
-    in.mark(2);
-    int first = in.read() << 8 | in.read();
-    in.reset();
-    return new InputStreamReader(
-        in, first == 0xfeff || first == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-  }
-
-  private static SavedText text(String name, boolean named, Instant modified, Reader raw)
+  private SavedText text(String name, boolean named, Instant modified, InputStream raw)
       throws IOException {
-    var content = new BufferedReader(raw);
+    var content = new BufferedReader(FileText.reader(new Counted(raw)));
     content.mark(HEAD_CHARACTERS + 1);
     char[] head = new char[HEAD_CHARACTERS];
     int length = 0;

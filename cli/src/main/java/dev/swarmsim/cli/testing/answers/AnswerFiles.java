@@ -7,7 +7,6 @@ import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,11 +86,7 @@ final class AnswerFiles {
     return List.of(new HandedIn(file.toString(), name, () -> downloaded));
   }
 
-  /** Reads UTF-8, or else Windows-1252, in which Excel saves CSV. Links are ASCII in both. */
   private static String text(Path file) throws IOException {
-    String text = FileLimit.SCENARIO.readText(file);
-    return text.contains("\ufffd")
-        ? new String(FileLimit.SCENARIO.read(file), Charset.forName("windows-1252"))
-        : text;
+    return FileLimit.SCENARIO.readText(file);
   }
 }

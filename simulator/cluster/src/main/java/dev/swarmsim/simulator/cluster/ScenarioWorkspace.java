@@ -53,7 +53,13 @@ public final class ScenarioWorkspace implements Workspace {
 
   @Override
   public Optional<String> read(String path) {
-    return Optional.ofNullable(written.get(plain(path))).or(() -> reported(path, files.open(path)));
+    return Optional.ofNullable(written.get(plain(path)))
+        .or(() -> reported(path, files.content(path)));
+  }
+
+  @Override
+  public Optional<String> text(String path) {
+    return written.containsKey(plain(path)) ? Workspace.super.text(path) : files.open(path, onRead);
   }
 
   private Optional<String> reported(String path, Optional<String> content) {

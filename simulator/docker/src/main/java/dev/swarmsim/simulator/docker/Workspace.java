@@ -10,7 +10,7 @@ public interface Workspace extends UserFiles {
   Workspace EMPTY = path -> Optional.empty();
 
   /**
-   * Returns the text of a file.
+   * Returns the content of a file, in which UTF-8 text is itself.
    *
    * @param path as the user wrote it, relative to where the user works
    * @return empty if there is no such file

@@ -7,8 +7,6 @@ import java.util.function.Function;
 
 /** Parses the files of {@code --env-file} and {@code env_file}. */
 public final class EnvFile {
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
-
   private EnvFile() {}
 
   /**
@@ -19,9 +17,8 @@ public final class EnvFile {
    */
   public static List<String> parse(
       String path, String text, Function<String, Optional<String>> environment) {
-    String content = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     List<String> variables = new ArrayList<>();
-    for (String line : content.lines().map(String::stripLeading).toList()) {
+    for (String line : text.lines().map(String::stripLeading).toList()) {
       if (line.isEmpty() || line.startsWith("#")) {
         continue;
       }

@@ -7,6 +7,7 @@ import dev.swarmsim.scheduler.model.IpamConfig;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.scheduler.model.SecretSpec;
 import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.stack.ComposeValue.Mapping;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class StackConverter {
   private final Function<String, Optional<String>> files;
 
   /**
-   * @param files gives the texts of the files that secrets and configs name
+   * @param files gives the files that secrets and configs name, as {@link FileContent}
    */
   public StackConverter(
       Compose compose, Namespace namespace, Function<String, Optional<String>> files) {
@@ -162,13 +163,13 @@ public final class StackConverter {
 
   private ByteString data(Mapping definition) throws ComposeException {
     String path = definition.text("file");
-    Optional<String> text = files.apply(path);
-    if (text.isEmpty()) {
+    Optional<String> content = files.apply(path);
+    if (content.isEmpty()) {
       String whole = Paths.resolve(Paths.HOME, path);
       throw new ComposeException(
           definition.place(), "open %s: no such file or directory".formatted(whole));
     }
-    return ByteString.copyFromUtf8(text.get());
+    return ByteString.copyFrom(FileContent.bytes(content.get()));
   }
 
   /**

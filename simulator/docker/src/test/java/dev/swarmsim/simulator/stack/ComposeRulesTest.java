@@ -20,8 +20,7 @@ class ComposeRulesTest {
   private final List<String> warnings = new ArrayList<>();
   private final Map<String, String> files =
       new TreeMap<>(
-          Map.of(
-              "spaced.env", "C = 3", "nameless.env", "=x", "bom.env", "\uFEFFA=1\r\nTAG\nUNSET"));
+          Map.of("spaced.env", "C = 3", "nameless.env", "=x", "crlf.env", "A=1\r\nTAG\nUNSET"));
 
   @ParameterizedTest
   @CsvSource(
@@ -82,7 +81,7 @@ class ComposeRulesTest {
   @Test
   void emptyVariablesComeFromTheEnvironment() throws ComposeException {
     assertEquals(List.of("TAG=v7", "UNSET"), container("environment: [TAG=, UNSET]").getEnvList());
-    assertEquals(List.of("A=1", "TAG=v7"), container("env_file: bom.env").getEnvList());
+    assertEquals(List.of("A=1", "TAG=v7"), container("env_file: crlf.env").getEnvList());
   }
 
   @Test

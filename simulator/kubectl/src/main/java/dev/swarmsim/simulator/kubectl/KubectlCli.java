@@ -233,7 +233,11 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
     return List.copyOf(found);
   }
 
-  /** Returns the files that a line names, from a directory, by their paths. */
+  /**
+   * Returns the files that a line names, from a directory, by their paths.
+   *
+   * @throws java.io.UncheckedIOException if one exists and cannot be read
+   */
   public static SortedMap<String, String> filesOf(List<String> args, Path directory) {
     var found = new TreeMap<String, String>();
     var files =

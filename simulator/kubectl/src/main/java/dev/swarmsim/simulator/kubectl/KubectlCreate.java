@@ -6,9 +6,12 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.TreeEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -222,19 +225,29 @@ final class KubectlCreate {
   }
 
   static CompletableFuture<Void> configMap(KubectlRun run) {
-    Tree data = data(run, "ConfigMap");
+    Tree data = Tree.EMPTY;
+    Tree binary = Tree.EMPTY;
+    for (Map.Entry<String, byte[]> entry : data(run, "ConfigMap").entrySet()) {
+      String text = new String(entry.getValue(), StandardCharsets.UTF_8);
+      if (Arrays.equals(entry.getValue(), text.getBytes(StandardCharsets.UTF_8))) {
+        data = data.put(entry.getKey(), text);
+      } else {
+        binary = binary.put(entry.getKey(), Base64.getEncoder().encodeToString(entry.getValue()));
+      }
+    }
     return create(
         run,
-        named(run, ApiKind.CONFIG_MAP, run.line().name()).put("data", data.isEmpty() ? null : data),
+        named(run, ApiKind.CONFIG_MAP, run.line().name())
+            .put("data", data.isEmpty() ? null : data)
+            .put("binaryData", binary.isEmpty() ? null : binary),
         "configmap: ");
   }
 
   static CompletableFuture<Void> secret(KubectlRun run) {
-    Tree data =
-        data(run, "Secret")
-            .mapValues((key, value) ->
-                Base64.getEncoder()
-                    .encodeToString(value.toString().getBytes(StandardCharsets.UTF_8)));
+    Tree data = Tree.EMPTY;
+    for (Map.Entry<String, byte[]> entry : data(run, "Secret").entrySet()) {
+      data = data.put(entry.getKey(), Base64.getEncoder().encodeToString(entry.getValue()));
+    }
     return create(
         run,
         named(run, ApiKind.SECRET, run.line().name())
@@ -243,8 +256,8 @@ final class KubectlCreate {
         "secret ");
   }
 
-  private static Tree data(KubectlRun run, String kind) {
-    var entries = new ArrayList<Map.Entry<String, String>>();
+  private static SortedMap<String, byte[]> data(KubectlRun run, String kind) {
+    var entries = new ArrayList<Map.Entry<String, byte[]>>();
     for (String source : run.line().items("from-file")) {
       String path = source.substring(source.indexOf('=') + 1);
       entries.add(
@@ -253,23 +266,23 @@ final class KubectlCreate {
                   ? source.split("=", 2)[0]
                   : path.substring(path.lastIndexOf('/') + 1),
               run.files()
-                  .read(path)
+                  .bytes(path)
                   .orElseThrow(() ->
                       new KubectlException(
                           "error reading " + path + ": no such file or directory"))));
     }
-    run.line()
-        .all("from-literal")
-        .forEach(text ->
-            entries.add(pair(text, "invalid literal source " + text + ", expected key=value")));
-    Tree data = Tree.EMPTY;
-    for (Map.Entry<String, String> entry : entries) {
-      if (data.get(entry.getKey()) != null) {
+    for (String text : run.line().all("from-literal")) {
+      Map.Entry<String, String> literal =
+          pair(text, "invalid literal source " + text + ", expected key=value");
+      entries.add(Map.entry(literal.getKey(), literal.getValue().getBytes(StandardCharsets.UTF_8)));
+    }
+    var data = new TreeMap<String, byte[]>();
+    for (Map.Entry<String, byte[]> entry : entries) {
+      if (data.putIfAbsent(entry.getKey(), entry.getValue()) != null) {
         throw new KubectlException(
             "cannot add key \"%s\", another key by that name already exists in Data for %s \"%s\""
                 .formatted(entry.getKey(), kind, run.line().name()));
       }
-      data = data.put(entry.getKey(), entry.getValue());
     }
     return data;
   }

@@ -3,12 +3,13 @@ package dev.swarmsim.simulator.kubectl;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiView;
 import dev.swarmsim.kubernetes.schema.ResourceName;
+import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import dev.swarmsim.simulator.machine.CommandConsole;
+import dev.swarmsim.simulator.scenario.FileText;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -51,59 +53,46 @@ final class ManifestFiles {
     this.console = Optional.of(console);
   }
 
+  /** Returns the text of a manifest or a template. */
   Optional<String> read(String path) {
+    return orError(() ->
+        console.isPresent()
+            ? console.get().read(path).map(content -> FileText.of(path, content))
+            : files.open(path, onRead));
+  }
+
+  /** Returns the bytes of a file for a secret or a config map. */
+  Optional<byte[]> bytes(String path) {
+    Optional<String> content =
+        orError(() -> console.isPresent() ? console.get().read(path) : files.content(path));
+    content.ifPresent(known -> onRead.accept(path, known));
+    return content.map(FileContent::bytes);
+  }
+
+  private static Optional<String> orError(Supplier<Optional<String>> reading) {
     try {
-      Optional<String> content = console.isPresent() ? console.get().read(path) : files.open(path);
-      content.ifPresent(text -> onRead.accept(path, text));
-      return content;
-    } catch (UncheckedIOException tooLarge) {
-      throw new KubectlException(tooLarge.getMessage());
+      return reading.get();
+    } catch (UncheckedIOException unreadable) {
+      throw new KubectlException(unreadable.getMessage());
     }
   }
 
   /**
-   * Reads a manifest as kubectl does: as UTF-16 after a byte-order mark, and else as UTF-8, with
-   * the replacement character for what is none.
+   * Reads all files of the scenario that a line names.
+   *
+   * @throws UncheckedIOException if one exists and cannot be read
    */
-  private Optional<String> readManifest(String path) {
-    return read(path)
-        .or(() ->
-            files
-                .directory()
-                .flatMap(directory -> {
-                  try {
-                    Path file = directory.resolve(path);
-                    if (!Files.isRegularFile(file)) {
-                      return Optional.empty();
-                    }
-                    byte[] bytes = Files.readAllBytes(file);
-                    boolean wide =
-                        bytes.length > 1 && (bytes[0] ^ bytes[1]) == 1 && (bytes[0] | 1) == -1;
-                    String text =
-                        new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-                    onRead.accept(path, text);
-                    return Optional.of(text);
-                  } catch (InvalidPathException malformed) {
-                    return Optional.empty();
-                  } catch (IOException unreadable) {
-                    throw new KubectlException(
-                        "open "
-                            + path
-                            + ": "
-                            + "cannot be read ("
-                            + unreadable.getClass().getSimpleName()
-                            + ")");
-                  }
-                }));
-  }
-
-  /** Reads all files that a line names. */
   void readAll(KubectlLine line) {
-    OutputFormat.file(line).ifPresent(this::read);
-    line.items("from-file").forEach(source -> read(source.substring(source.indexOf('=') + 1)));
-    line.items("filename").stream()
-        .filter(path -> !path.equals("-") && readManifest(path).isEmpty())
-        .forEach(path -> list(path, line.flag("recursive")).forEach(this::readManifest));
+    OutputFormat.file(line).ifPresent(path -> files.open(path, onRead));
+    for (String source : line.items("from-file")) {
+      String path = source.substring(source.indexOf('=') + 1);
+      files.content(path).ifPresent(content -> onRead.accept(path, content));
+    }
+    for (String path : line.items("filename")) {
+      if (!path.equals("-") && files.open(path, onRead).isEmpty()) {
+        list(path, line.flag("recursive")).forEach(file -> files.open(file, onRead));
+      }
+    }
   }
 
   /** Returns the objects of all files. Each document that cannot be used is an error of the run. */
@@ -130,12 +119,15 @@ final class ManifestFiles {
                         + " into a file, or after `kubectl apply -f - <<EOF`"
                     : "download " + path + " and name the file"));
       }
-      Optional<String> content = path.equals("-") ? Optional.of(line.stdin()) : readManifest(path);
+      Optional<String> content =
+          path.equals("-")
+              ? orError(() -> Optional.of(FileText.of("STDIN", line.stdin())))
+              : read(path);
       if (content.isPresent()) {
         parse(path.equals("-") ? "STDIN" : path, content.get(), action, failed);
       } else {
         list(path, line.flag("recursive"))
-            .forEach(file -> parse(file, readManifest(file).orElse(""), action, failed));
+            .forEach(file -> parse(file, read(file).orElse(""), action, failed));
       }
     }
   }

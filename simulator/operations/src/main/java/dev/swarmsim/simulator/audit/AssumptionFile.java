@@ -39,8 +39,7 @@ public final class AssumptionFile {
    * @throws RehearsalException with the file's name and line, if one is invalid
    */
   public AssumptionFile read(String fileName, String text) {
-    List<String> lines =
-        text.replace("\ufeff", "").replace('\u00a0', ' ').lines().map(String::strip).toList();
+    List<String> lines = text.replace('\u00a0', ' ').lines().map(String::strip).toList();
     for (int i = 0; i < lines.size(); i++) {
       try {
         if (!lines.get(i).isEmpty() && !lines.get(i).startsWith("#")) {

@@ -48,12 +48,27 @@ export async function saveScenario(page, withSecrets = false) {
 }
 
 /**
- * Decodes UTF-8, or UTF-16 with a byte order mark.
+ * Unlike File.text(), a FileReader follows a byte order mark.
+ *
+ * @param {File} file
+ * @returns {Promise<string>}
+ */
+const textOf = file => new Promise((resolve, reject) => {
+  const reader = new FileReader();
+  reader.onload = () => resolve(String(reader.result));
+  reader.onerror = () => reject(reader.error);
+  reader.readAsText(file);
+});
+
+/**
+ * @param {LivePage} page
  * @param {File} file
  */
-async function textOf(file) {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
+async function send(page, file) {
+  if (file.size > MAX_FILE_BYTES) return {ok: false, text: "The file is larger than 8 MiB. Use: swarmsim serve FILE --steps"};
+  const text = await textOf(file);
+  if (text.includes("\ufffd")) return {ok: false, text: "The file is not UTF-8 text. Save it as UTF-8."};
+  return page.post(`scenario?file=${encodeURIComponent(file.name)}`, text);
 }
 
 /**
@@ -61,9 +76,7 @@ async function textOf(file) {
  * @param {File} file
  */
 async function play(page, file) {
-  const {ok, text} = file.size > MAX_FILE_BYTES
-    ? {ok: false, text: "The file is larger than 8 MiB. Use: swarmsim serve FILE --steps"}
-    : await page.post(`scenario?file=${encodeURIComponent(file.name)}`, await textOf(file));
+  const {ok, text} = await send(page, file);
   if (!ok) {
     dialog.classList.add("opening");
     return show(`Cannot open ${file.name}`, text, false);

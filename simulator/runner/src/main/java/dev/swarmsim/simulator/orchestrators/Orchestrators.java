@@ -66,7 +66,7 @@ public final class Orchestrators {
       };
 
   private static final Pattern IMPORTED =
-      Pattern.compile("[\\s\ufeff]*+\\{\\s*\"format\"\\s*:\\s*\"swarmsim (\\w+) ");
+      Pattern.compile("\\s*+\\{\\s*\"format\"\\s*:\\s*\"swarmsim (\\w+) ");
 
   private Orchestrators() {}
 

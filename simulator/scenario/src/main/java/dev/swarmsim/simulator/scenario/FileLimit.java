@@ -2,8 +2,6 @@ package dev.swarmsim.simulator.scenario;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -72,21 +70,14 @@ public enum FileLimit {
     return bytes;
   }
 
-  /** Reads a file in UTF-8, or in UTF-16 with a byte order mark. */
+  /** Reads a file as {@link FileText}. */
   public String readText(Path file) throws IOException {
-    return decoded(read(file));
+    return FileText.of(read(file));
   }
 
   /** Returns the error for input that is too large. */
   public IOException exceeded() {
     return new IOException(
         "it is larger than " + mebibytes + " MiB, swarmsim's limit for " + subject);
-  }
-
-  /** Decodes UTF-8, or UTF-16 as written by PowerShell's {@code >}. */
-  private static String decoded(byte[] bytes) {
-    char first = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    boolean utf16 = first == '\ufeff' || first == '\ufffe';
-    return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
   }
 }

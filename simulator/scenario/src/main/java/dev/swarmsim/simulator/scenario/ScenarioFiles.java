@@ -1,8 +1,9 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.archive.FileContent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * The files that a scenario's docker commands can open: inline files and those in its directory.
@@ -26,7 +28,7 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
   }
 
   /**
-   * Reads a UTF-8 file of at most 4 MiB.
+   * Reads a text of at most 4 MiB.
    *
    * @param path relative to the scenario's directory, with or without {@code ./}
    * @return empty if there is no such file, or it cannot be read
@@ -34,17 +36,48 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
   public Optional<String> read(String path) {
     try {
       return open(path);
-    } catch (UncheckedIOException tooLarge) {
+    } catch (UncheckedIOException unreadable) {
       return Optional.empty();
     }
   }
 
   /**
-   * Like {@link #read}, but distinguishes a file that is too large from a missing one.
+   * Like {@link #read}, but distinguishes a file that cannot be read from a missing one.
    *
-   * @throws UncheckedIOException if the file exceeds {@link FileLimit#COMMAND_INPUT}
+   * @throws UncheckedIOException if the file exceeds {@link FileLimit#COMMAND_INPUT}, or is no
+   *     {@link FileText}
    */
   public Optional<String> open(String path) {
+    return open(path, (name, content) -> {});
+  }
+
+  /**
+   * Like {@link #open(String)}, for a run that is recorded. Internal: not a supported API.
+   *
+   * @param onRead receives the path, and an inline file that gives the same text or error. It has
+   *     no encoded text, in which a secret could not be found
+   */
+  public Optional<String> open(String path, BiConsumer<String, String> onRead) {
+    Optional<String> content = content(path);
+    if (content.isEmpty()) {
+      return content;
+    }
+    try {
+      String text = FileText.of(path, content.get());
+      // A build may read the same file as bytes, with its byte order mark.
+      onRead.accept(path, FileContent.isText(content.get()) ? content.get() : text);
+      return Optional.of(text);
+    } catch (UncheckedIOException noText) {
+      onRead.accept(path, FileContent.of(new byte[] {(byte) 0xff}));
+      throw noText;
+    }
+  }
+
+  /**
+   * Like {@link #open(String)}, for a file of any kind, as {@link FileContent}. Internal: not a
+   * supported API.
+   */
+  public Optional<String> content(String path) {
     String plain = path.startsWith("./") ? path.substring(2) : path;
     String brought = inline.get(plain);
     if (brought != null || directory.isEmpty()) {
@@ -52,16 +85,15 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
     }
     try {
       Path file = directory.get().resolve(plain);
-      if (!Files.isRegularFile(file)) {
-        return Optional.empty();
-      }
-      if (Files.size(file) > FileLimit.COMMAND_INPUT.maxBytes()) {
-        IOException cause = FileLimit.COMMAND_INPUT.exceeded();
-        throw new UncheckedIOException("read " + path + ": " + cause.getMessage(), cause);
-      }
-      return Optional.of(Files.readString(file, StandardCharsets.UTF_8));
-    } catch (IOException | InvalidPathException e) {
+      return Files.isRegularFile(file)
+          ? Optional.of(FileContent.of(FileLimit.COMMAND_INPUT.read(file)))
+          : Optional.empty();
+    } catch (InvalidPathException impossible) {
       return Optional.empty();
+    } catch (FileSystemException denied) {
+      throw new UncheckedIOException("read " + path + ": the file cannot be opened", denied);
+    } catch (IOException failed) {
+      throw new UncheckedIOException("read " + path + ": " + failed.getMessage(), failed);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.docker.command;
 
 import dev.swarmsim.simulator.engine.RegistryLogin;
+import dev.swarmsim.simulator.scenario.FileText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,13 +10,18 @@ import java.util.TreeMap;
 /** The files that a command line can name, and the user's logins. */
 @FunctionalInterface
 public interface UserFiles {
-  /** Returns the text of a file; empty if it does not exist. */
+  /**
+   * Returns a small file as {@link dev.swarmsim.simulator.archive.FileContent}, in which UTF-8 text
+   * is itself; empty if it does not exist.
+   */
   Optional<String> read(String path);
 
-  /**
-   * Like {@link #read}, for a file of any kind, as {@link
-   * dev.swarmsim.simulator.archive.FileContent}.
-   */
+  /** Like {@link #read}, for a file that a command parses, as {@link FileText}. */
+  default Optional<String> text(String path) {
+    return read(path).map(content -> FileText.of(path, content));
+  }
+
+  /** Like {@link #read}, for a file of any size. The content of a large one is omitted. */
   default Optional<String> content(String path) {
     return read(path);
   }

@@ -42,7 +42,7 @@ record ProjectContext(
     variables.putAll(context.environment().assigned());
     var loader =
         new ProjectLoader(
-            context.files()::read, directory, variables, text -> ComposeOptions.log(context, text));
+            context.files()::text, directory, variables, text -> ComposeOptions.log(context, text));
     try {
       Project model = loader.load(files, name);
       String own = "linux/" + SystemBackend.architecture(context.engine().info());

@@ -33,7 +33,7 @@ public final class EnvironmentOptions {
       String text =
           context
               .files()
-              .read(file)
+              .text(file)
               .orElseThrow(
                   () -> DockerException.refusal("open " + file + ": no such file or directory"));
       try {

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.docker.payload;
 
 import com.google.protobuf.ByteString;
+import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import java.nio.charset.StandardCharsets;
 
 /** Reads the content of a secret or config from a file or standard input. */
 final class PayloadInput {
@@ -20,7 +20,7 @@ final class PayloadInput {
   static ByteString read(CommandContext context, String file) {
     boolean fromInput = file.equals(STDIN);
     String source = fromInput ? "STDIN" : file;
-    String text =
+    String content =
         fromInput
             ? context.stdin().orElse("")
             : context
@@ -30,9 +30,9 @@ final class PayloadInput {
                     DockerException.refusal(
                         "error reading from %s: open %s: no such file or directory"
                             .formatted(file, file)));
-    if (text.isEmpty()) {
+    if (content.isEmpty()) {
       throw DockerException.refusal("error reading from " + source + ": data is empty");
     }
-    return ByteString.copyFrom(text, StandardCharsets.UTF_8);
+    return ByteString.copyFrom(FileContent.bytes(content));
   }
 }

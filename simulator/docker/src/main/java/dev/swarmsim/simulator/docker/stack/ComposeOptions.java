@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.UserEnvironment;
 import dev.swarmsim.simulator.docker.command.UserFiles;
 import dev.swarmsim.simulator.json.Rfc3339;
+import dev.swarmsim.simulator.scenario.FileText;
 import dev.swarmsim.simulator.stack.Compose;
 import dev.swarmsim.simulator.stack.ComposeException;
 import dev.swarmsim.simulator.stack.ComposeLoader;
@@ -57,7 +58,11 @@ public final class ComposeOptions {
       boolean interpolate) {
     try {
       return new ComposeLoader(
-              path -> path.equals("-") ? stdin : user.read(path), environment::lookup, log, unset)
+              path ->
+                  path.equals("-") ? stdin.map(piped -> FileText.of(path, piped)) : user.text(path),
+              environment::lookup,
+              log,
+              unset)
           .load(files, interpolate);
     } catch (ComposeException rejected) {
       throw DockerException.refusal(rejected.getMessage());

@@ -25,7 +25,7 @@ record SwarmFileReader(
     Problems problems) {
 
   private static final Pattern FORMAT = Pattern.compile("\"format\"\\s*:\\s*\"swarmsim \\w+ ");
-  private static final Pattern JSON = Pattern.compile("[\\s\ufeff]*+\\{");
+  private static final Pattern JSON = Pattern.compile("\\s*+\\{");
   private static final int MAX_NAME_LENGTH = 63;
 
   /** Returns whether a text is a swarm file rather than a scenario. */
