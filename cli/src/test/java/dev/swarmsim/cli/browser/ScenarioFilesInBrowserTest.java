@@ -71,6 +71,22 @@ class ScenarioFilesInBrowserTest {
   }
 
   @Test
+  void fileInUtf16OpensAndOneInLatin1IsRejected() throws Exception {
+    String text = "{scenario: 1, name: wide, about: Größe, cluster: {managers: 1}}";
+    try (var page = new ServedPage("managers: 1", SEED, Browser.WIDE)) {
+      Browser browser = page.browser;
+
+      open(browser, Files.writeString(directory.resolve("a.yaml"), text, StandardCharsets.UTF_16));
+      browser.awaitText("#branches [aria-pressed=true]", "Scenario wide");
+
+      open(
+          browser,
+          Files.writeString(directory.resolve("b.yaml"), text, StandardCharsets.ISO_8859_1));
+      browser.awaitText("#scenario-dialog", "Save it as UTF-8");
+    }
+  }
+
+  @Test
   void errorOfAFileIsShownAsTextWithItsLine() throws Exception {
     try (var page = new ServedPage("managers: 1", SEED, Browser.PHONE)) {
       String text =
