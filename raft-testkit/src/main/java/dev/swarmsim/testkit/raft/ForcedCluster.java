@@ -1,13 +1,17 @@
 package dev.swarmsim.testkit.raft;
 
+import dev.swarmsim.raft.Configuration;
+import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.LogView;
 import dev.swarmsim.raft.Member;
+import dev.swarmsim.raft.host.RaftStatus;
 import dev.swarmsim.raft.host.Rescue;
 import dev.swarmsim.raft.host.Storage;
 import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.fault.PowerInjector;
 import dev.swarmsim.simulator.scenario.NodeFault;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,37 +43,41 @@ final class ForcedCluster {
    */
   void attempt(String joiner) {
     if (chosen.isEmpty()) {
-      Optional<String> best = bestSurvivor().filter(this::lacksQuorum);
+      List<String> survivors = software.nodes().stream().filter(software::takesPart).toList();
       long nowNanos = infrastructure.nowNanos();
-      lostSinceNanos = best.isEmpty() ? Long.MAX_VALUE : Math.min(lostSinceNanos, nowNanos);
-      if (nowNanos - lostSinceNanos >= PATIENCE_NANOS) {
-        stopGroup(best.orElseThrow(), joiner);
+      boolean lost =
+          hasFinalLogs(survivors) && survivors.stream().noneMatch(one -> canWin(one, survivors));
+      lostSinceNanos = lost ? Math.min(lostSinceNanos, nowNanos) : Long.MAX_VALUE;
+      if (lost && nowNanos - lostSinceNanos >= PATIENCE_NANOS) {
+        stopGroup(Collections.max(survivors, Comparator.comparing(one -> log(one).last())), joiner);
       }
     }
     chosen.ifPresent(this::force);
   }
 
-  /** Returns the member with the latest last entry; empty while a log is unknown or not synced. */
-  private Optional<String> bestSurvivor() {
-    List<String> admitted = software.nodes().stream().filter(software::takesPart).toList();
-    boolean known =
-        software.nodes().stream().allMatch(software::up)
-            && admitted.stream()
-                .map(this::log)
-                .allMatch(log -> log.durableIndex() == log.lastIndex());
-    return known
-        ? admitted.stream().max(Comparator.comparing(name -> log(name).last()))
-        : Optional.empty();
+  private boolean hasFinalLogs(List<String> survivors) {
+    return software.nodes().stream().allMatch(software::up)
+        && survivors.stream().map(this::log).allMatch(log -> log.durableIndex() == log.lastIndex());
+  }
+
+  private boolean canWin(String candidate, List<String> survivors) {
+    LogPosition last = log(candidate).last();
+    List<String> granting =
+        survivors.stream().filter(voter -> log(voter).last().compareTo(last) <= 0).toList();
+    RaftStatus status = software.status(candidate);
+    Configuration members = status.configuration();
+    return members.votes(status.id())
+        && isMajority(granting, members.voters())
+        && (!members.joint() || isMajority(granting, members.outgoing()));
+  }
+
+  private static boolean isMajority(List<String> machines, List<Member> voters) {
+    return voters.stream().map(GroupSoftware::machine).filter(machines::contains).count()
+        > voters.size() / 2;
   }
 
   private LogView log(String name) {
     return software.member(name).log();
-  }
-
-  private boolean lacksQuorum(String survivor) {
-    var members = software.status(survivor).configuration();
-    return !software.hasQuorum(members.voters())
-        || (members.joint() && !software.hasQuorum(members.outgoing()));
   }
 
   private void stopGroup(String survivor, String joiner) {

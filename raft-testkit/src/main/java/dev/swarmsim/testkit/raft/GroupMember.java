@@ -2,6 +2,7 @@ package dev.swarmsim.testkit.raft;
 
 import com.google.protobuf.ByteString;
 import dev.swarmsim.raft.Configuration;
+import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
@@ -135,8 +136,16 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
   }
 
   @Override
-  public void admitted() {
+  public void admitted(DurableState found) {
     admitted = true;
+    // Forcing a cluster commits entries, and no step passes on those that stay on disk.
+    long commit = found.hardState().commit();
+    committed(found.entries().stream().filter(entry -> entry.index() <= commit).toList());
+  }
+
+  private void committed(List<Entry> entries) {
+    sessionLog.add(entries);
+    sizes.add(entries);
   }
 
   @Override
@@ -178,8 +187,7 @@ final class GroupMember<M extends StateMachine> implements ServerNode.Applicatio
     }
     for (Effect effect : effects) {
       if (effect instanceof Effect.Apply(List<Entry> entries)) {
-        sessionLog.add(entries);
-        sizes.add(entries);
+        committed(entries);
       }
     }
     catchUp.stepped(raft);

@@ -131,10 +131,6 @@ final class GroupSoftware<M extends StateMachine>
     return installed.contains(machine(member)) && members.get(machine(member)).isAdmitted();
   }
 
-  boolean hasQuorum(List<Member> voters) {
-    return voters.stream().filter(this::isInService).count() > voters.size() / 2;
-  }
-
   /** Returns the latest membership of each member, also of those that are down. */
   Stream<Configuration> configurations() {
     return installed.stream().map(name -> members.get(name).configuration());

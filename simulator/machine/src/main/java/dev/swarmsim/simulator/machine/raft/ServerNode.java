@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.machine.raft;
 
+import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.RaftNode;
@@ -54,7 +55,7 @@ public final class ServerNode implements NodeSoftware {
     }
 
     /** Called before the first step of each start; on an empty disk, once that is admitted. */
-    default void admitted() {}
+    default void admitted(DurableState found) {}
 
     /** Called after each step of the member's core, before its effects are performed. */
     default void stepped(RaftNode raft, Input input, List<Effect> effects) {}

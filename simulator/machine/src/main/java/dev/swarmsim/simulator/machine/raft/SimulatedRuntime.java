@@ -72,7 +72,7 @@ final class SimulatedRuntime implements HostRuntime {
   @Override
   public void recovered(DurableState found) {
     checks.started(new RaftStart(infrastructure.nowNanos(), machine, found));
-    application.admitted();
+    application.admitted(found);
     infrastructure.changed();
   }
 
