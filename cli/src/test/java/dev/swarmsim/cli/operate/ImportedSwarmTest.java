@@ -119,7 +119,7 @@ class ImportedSwarmTest {
     assertContains(
         "SpecIndex",
         type(3, "run", Files.writeString(file, text.replace("SpecIndex\":0", "SpecIndex\":77"))));
-    assertEquals(shop(), SwarmFile.parse("\ufeff" + text.replace("\n", "\r\n")));
+    assertEquals(shop(), SwarmFile.parse(text.replace("\n", "\r\n")));
   }
 
   @ParameterizedTest

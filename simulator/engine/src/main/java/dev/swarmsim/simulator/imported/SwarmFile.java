@@ -83,9 +83,7 @@ public final class SwarmFile implements ImportedCluster {
    * @throws ImportException if it is invalid
    */
   public static SwarmFile parse(String text) {
-    return new SwarmFile(
-        (text.startsWith("\ufeff") ? text.substring(1) : text).replace("\r\n", "\n").strip()
-            + "\n");
+    return new SwarmFile(text.replace("\r\n", "\n").strip() + "\n");
   }
 
   /** Returns the file with this content. It never holds join tokens, unlock keys or secret data. */

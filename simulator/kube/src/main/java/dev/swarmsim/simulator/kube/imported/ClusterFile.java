@@ -81,8 +81,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
    * @throws ImportException if it is invalid
    */
   public static ClusterFile parse(String text) {
-    String plain =
-        (text.startsWith("\ufeff") ? text.substring(1) : text).replace("\r\n", "\n").strip() + "\n";
+    String plain = text.replace("\r\n", "\n").strip() + "\n";
     return ClusterFileFormat.read(plain);
   }
 

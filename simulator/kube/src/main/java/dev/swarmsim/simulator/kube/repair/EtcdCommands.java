@@ -147,9 +147,8 @@ public record EtcdCommands(KubeSoftware cluster, String machine) {
             "cp -a %s %s".formatted(KubeadmFiles.DIRECTORY, savedFiles()),
             "a copy, since the reset deletes manifests and keys"),
         new Line(RESET, "this stops its pods, and leaves the data of etcd"),
-        // The directory may be a mount point, which cannot be moved, and whose lost+found would
-        // stop
-        // a join too. With "member", the wildcard matches even if the data is gone.
+        // The directory may be a mount point, which cannot be moved, and whose lost+found stops a
+        // join too. With "member", the wildcard matches even if the data is gone.
         new Line(
             "mkdir -p %1$s/member %2$s && mv %1$s/* %2$s".formatted(usual, unused(usual + ".old")),
             "a join needs this directory empty"));
