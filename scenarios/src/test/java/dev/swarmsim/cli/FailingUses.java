@@ -45,7 +45,16 @@ final class FailingUses {
         web:
           image: nginx
           env_file: web.env
-          environment: {DB_PASSWORD: Planted7environment, stripe: Planted7unnamed}
+          environment:
+            DB_PASSWORD: Planted7environment
+            stripe: Planted7unnamed
+            STRIPE_SK: ${STRIPE_SK:-Planted7default}
+          command: [serve, Planted7word]
+          labels: ["traefik.http.middlewares.a.basicauth.users=me:$$apr1$$Planted7hash"]
+          healthcheck:
+            test: >-
+              mysqladmin ping -pPlanted7mysql || curl -u me:Planted7curl localhost
+              || curl -H 'Authorization: Bearer Planted7header' localhost || true
           secrets: [login]
       secrets:
         login: {file: ./login.txt}
@@ -61,7 +70,7 @@ final class FailingUses {
       ---
       apiVersion: apps/v1
       kind: Deployment
-      metadata: {name: web}
+      metadata: {name: web, annotations: {hook: Planted7annotation}}
       spec:
         selector: {matchLabels: {app: web}}
         template:
@@ -73,6 +82,10 @@ final class FailingUses {
                 env:
                   - {name: API_TOKEN, value: Planted7pod}
                   - {name: SENTRY, value: Planted7podunnamed}
+                readinessProbe:
+                  httpGet:
+                    port: 80
+                    httpHeaders: [{name: Authorization, value: Bearer Planted7probe}]
       """
           .formatted(base64("Planted7data"));
 
@@ -88,6 +101,7 @@ final class FailingUses {
         - {at: 5s, docker: service create -d --name api -e API_KEY=Planted7option nginx}
         - {at: 6s, shell: echo Planted7pipe | docker secret create two -}
         - {at: 7s, shell: printf Planted7written > three; docker secret create three three}
+        - {at: 8s, docker: stack deploy -c broken.yml other, may-fail: true}
         - {at: 20s, docker: service inspect shop_web, shows: no such text}
       """;
 
@@ -152,7 +166,7 @@ final class FailingUses {
       0 validate ../input/shop.yaml
       1 fuzz ../input/shop.yaml ../input/pods.yaml ../input/copy.yaml --seeds 0..1 --out campaign
       1 sweep ../input/empty.yaml --in-place --script --trial 'kill *' -- sh ../input/deploy.sh
-      9 check ../asked/shop.swarm -c ../input/stack.yml shop
+      0 check ../asked/shop.swarm -c ../input/stack.yml shop
       7 plan -c ../input/stack.yml shop --on ../asked/shop.swarm --save-run ../asked/plan.yaml
       7 plan -f ../input/web.yaml --on ../asked/web.cluster
       0 diff ../asked/shop.swarm ../asked/later.swarm
@@ -196,18 +210,28 @@ final class FailingUses {
     String header = "scenario: 1\nname: copy\n";
     Map<String, String> files =
         Map.of(
-            "stack.yml", STACK,
-            "web.env", "SMTP_PASSWORD=Planted7file\nMAILER=Planted7fileunnamed\n",
-            "login.txt", "Planted7secret\n",
-            "web.yaml", MANIFEST,
-            "shop.yaml", SWARM,
-            "pods.yaml", KUBERNETES,
-            "deploy.sh", SCRIPT,
-            "empty.yaml", header + "cluster: {managers: 1}\n",
+            "stack.yml",
+            STACK,
+            "broken.yml",
+            "services:\n  a:\n    environment:\n      SK: Planted7broken\n     b: [\n",
+            "web.env",
+            "SMTP_PASSWORD=Planted7file\nMAILER=Planted7fileunnamed\n",
+            "login.txt",
+            "Planted7secret\n",
+            "web.yaml",
+            MANIFEST,
+            "shop.yaml",
+            SWARM,
+            "pods.yaml",
+            KUBERNETES,
+            "deploy.sh",
+            SCRIPT,
+            "empty.yaml",
+            header + "cluster: {managers: 1}\n",
             "copy.yaml",
-                header
-                    + "cluster: {from: ../asked/values.swarm}\n"
-                    + "steps: [{at: 5s, docker: service inspect api, shows: no such text}]\n");
+            header
+                + "cluster: {from: ../asked/values.swarm}\n"
+                + "steps: [{at: 5s, docker: service inspect api, shows: no such text}]\n");
     for (Map.Entry<String, String> file : files.entrySet()) {
       Files.writeString(Path.of("../input", file.getKey()), file.getValue());
     }
@@ -303,6 +327,7 @@ final class FailingUses {
         engine + "/services/create",
         """
         {"Name": "real", "TaskTemplate": {"ContainerSpec": {"Image": "nginx",
+          "Labels": {"a": "Planted7clientlabel"}, "Args": ["serve", "Planted7clientword"],
           "Env": ["DB_PASSWORD=Planted7clientvariable", "dsn=Planted7clientunnamed"]}}}
         """);
   }

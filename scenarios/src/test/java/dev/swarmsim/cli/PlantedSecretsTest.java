@@ -83,7 +83,11 @@ class PlantedSecretsTest {
     }
     assertEquals("", String.join("\n", leaks), leaks.size() + " leaks");
     // Nothing is found in a directory that nothing was written to, either.
-    assertTrue(files(root.resolve("work/swarmsim-failures")).size() >= 14);
+    List<Path> failures = files(root.resolve("work/swarmsim-failures"));
+    assertTrue(failures.size() >= 14);
+    for (Path file : failures) {
+      assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    }
     assertTrue(
         files(root.resolve("tmp")).stream().filter(file -> file.endsWith("session.jsonl")).count()
             >= 5);

@@ -1,5 +1,6 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.server.journal.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,7 +51,8 @@ final class FailureFiles {
   static Path write(Path directory, String test, String yaml) throws IOException {
     byte[] content = yaml.getBytes(StandardCharsets.UTF_8);
     String hash = UUID.nameUUIDFromBytes(content).toString().substring(0, 8);
-    Files.createDirectories(directory);
-    return Files.write(directory.resolve(test + "-" + hash + ".yaml"), content).toAbsolutePath();
+    Path file = Files.createDirectories(directory).resolve(test + "-" + hash + ".yaml");
+    PrivateFiles.restrict(Files.write(file, new byte[0]));
+    return Files.write(file, content).toAbsolutePath();
   }
 }

@@ -21,7 +21,7 @@ public final class OutputDirectory {
    * @throws UserErrorException if it cannot be created or contains other files
    */
   public static void prepare(Path path, List<String> ours) {
-    create(path, ours, true);
+    create(path, ours);
     try {
       empty(path, ours);
     } catch (IOException unwritable) {
@@ -29,21 +29,13 @@ public final class OutputDirectory {
     }
   }
 
-  /**
-   * Like {@link #prepare}, but keeps an earlier recording.
-   *
-   * @param ownerOnly whether only the owner may enter a new directory
-   */
-  public static void create(Path path, List<String> ours, boolean ownerOnly) {
+  /** Like {@link #prepare}, but keeps an earlier recording. */
+  public static void create(Path path, List<String> ours) {
     try {
       if (Files.exists(path) && !Files.isDirectory(path)) {
         throw error(path, "it is a file, not a directory");
       }
-      if (ownerOnly) {
-        PrivateFiles.createDirectories(path);
-      } else {
-        Files.createDirectories(path);
-      }
+      PrivateFiles.createDirectories(path);
       try (Stream<Path> content = Files.list(path)) {
         content
             .filter(file -> !ReplacedFile.isPartial(file))

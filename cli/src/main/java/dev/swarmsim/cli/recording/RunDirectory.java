@@ -40,22 +40,20 @@ public final class RunDirectory {
   private static final long MAX_UNCOMPRESSED_LINES = 200_000;
 
   private final Path path;
-  private final boolean ownerOnly;
 
-  private RunDirectory(Path path, boolean ownerOnly) {
+  private RunDirectory(Path path) {
     this.path = path;
-    this.ownerOnly = ownerOnly;
   }
 
   /**
-   * Creates the directory. An earlier recording stays until the new one is complete.
+   * Creates the directory for its owner only. An earlier recording stays until the new one is
+   * complete.
    *
-   * @param ownerOnly whether only the owner may read it, because it may have secrets
    * @throws UserErrorException if it cannot be created or contains other files
    */
-  public static RunDirectory prepare(Path path, boolean ownerOnly) {
-    OutputDirectory.create(path, FILE_NAMES, ownerOnly);
-    return new RunDirectory(path, ownerOnly);
+  public static RunDirectory prepare(Path path) {
+    OutputDirectory.create(path, FILE_NAMES);
+    return new RunDirectory(path);
   }
 
   public Path path() {
@@ -73,10 +71,10 @@ public final class RunDirectory {
     long lines =
         recording.trace().length() - recording.trace().firstKept() + recording.remarks().size();
     String trace = lines > MAX_UNCOMPRESSED_LINES ? COMPRESSED_TRACE : TRACE;
-    try (var lockFile = ReplacedFile.open(path.resolve(LOCK), ownerOnly);
-        var traceFile = ReplacedFile.open(path.resolve(trace), ownerOnly);
-        var logFile = ReplacedFile.open(path.resolve(LOG), ownerOnly);
-        var resultFile = ReplacedFile.open(path.resolve(RESULT), ownerOnly)) {
+    try (var lockFile = ReplacedFile.open(path.resolve(LOCK), true);
+        var traceFile = ReplacedFile.open(path.resolve(trace), true);
+        var logFile = ReplacedFile.open(path.resolve(LOG), true);
+        var resultFile = ReplacedFile.open(path.resolve(RESULT), true)) {
       lockFile.write(header.over(recording.lock()).getBytes(StandardCharsets.UTF_8));
       write(
           traceFile,

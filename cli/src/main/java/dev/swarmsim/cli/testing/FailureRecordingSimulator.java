@@ -80,7 +80,7 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
         base.resolve(
             RunDirectories.plain(result.scenario()) + "-seed-" + Seeds.format(result.seed()));
     try {
-      RunDirectory.prepare(directory, false).write(recording, lines);
+      RunDirectory.prepare(directory).write(recording, lines);
       return Optional.of(directory);
     } catch (UserErrorException unwritable) {
       problems.accept(unwritable.getMessage() + "; use --failures DIR to save failures elsewhere");

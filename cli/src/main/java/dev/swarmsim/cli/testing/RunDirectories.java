@@ -27,11 +27,11 @@ final class RunDirectories {
    */
   RunDirectory next(String name) {
     if (single) {
-      return RunDirectory.prepare(directory, true);
+      return RunDirectory.prepare(directory);
     }
     String plain = plain(name);
     int times = used.merge(plain, 1, Integer::sum);
-    return RunDirectory.prepare(directory.resolve(times == 1 ? plain : plain + "-" + times), true);
+    return RunDirectory.prepare(directory.resolve(times == 1 ? plain : plain + "-" + times));
   }
 
   /** Replaces characters that are not portable in file names. */

@@ -21,9 +21,10 @@ import java.util.regex.Pattern;
 /**
  * Hides the secrets in all input of one recording that nobody has asked for. Thread-safe.
  *
- * <p>It finds what {@link SecretValues} finds, and also the values of variables, unless they are
- * short or say where something is. A run must take the same course with the placeholders, so each
- * has the length of its value, and equal values get equal ones.
+ * <p>It finds what {@link SecretValues} finds, and also the values of variables and the words of
+ * commands and labels, unless they are short or say where something is. A run must take the same
+ * course with the placeholders, so each has the length of its value, and equal values get equal
+ * ones.
  */
 public final class RecordingSecrets {
   /** A value that may also be the name of a service, an image, a path or a number. */

@@ -28,6 +28,14 @@ final class SecretDocument {
   private static final Pattern SECRET_KIND = Pattern.compile("kind\\W{1,8}Secret\\b");
   private static final Pattern MAPPING_START =
       Pattern.compile("(?:\\s|#.*|---|- )*+(?:[{\\[]|[\\w\"'./-]++:\\s)");
+
+  /** A line of a stack file or a manifest. */
+  private static final Pattern KNOWN_KEY =
+      Pattern.compile(
+          "(?m)^[ \\t{-]*+(\"?)(services|apiVersion|kind|image|environment)(\":|:(?!\\S))");
+
+  private static final Pattern HERE_DOCUMENT = Pattern.compile("<<-?[ '\"]*+\\w");
+
   static final LoadSettings SETTINGS =
       LoadSettings.builder()
           .setMaxAliasesForCollections(Integer.MAX_VALUE)
@@ -43,7 +51,9 @@ final class SecretDocument {
     BINARY_DATA,
     STACK_SECRETS,
     POD_VARIABLES,
-    VARIABLES
+    VARIABLES,
+    COMMAND,
+    LABELS
   }
 
   private final SecretPlaceholders placeholders;
@@ -51,6 +61,9 @@ final class SecretDocument {
   private final List<String> secretFiles = new ArrayList<>();
   private final Map<Integer, ScalarNode> scalarsByStart = new TreeMap<>();
   private final IdentityHashMap<Node, String> replacements = new IdentityHashMap<>();
+
+  /** For each word of a command that is a list, the words before it. */
+  private final IdentityHashMap<Node, String> beginnings = new IdentityHashMap<>();
 
   /** Aliases can lead to a node many times, and in a cycle. */
   private final Set<List<Object>> visited = new HashSet<>();
@@ -66,6 +79,8 @@ final class SecretDocument {
     var document = new SecretDocument(placeholders, text);
     if (isMapping(text) && document.read(SecretScope.PUBLIC)) {
       return document.rewritten();
+    } else if (document.isRecordedManifest()) {
+      return document.hideParts();
     }
     return hasSecret ? placeholders.of(text) : placeholders.inText(text);
   }
@@ -79,10 +94,32 @@ final class SecretDocument {
   String hide(SecretScope scope) {
     if (read(scope)) {
       return rewritten();
+    } else if (scope == SecretScope.PUBLIC && isRecordedManifest()) {
+      return hideParts();
     }
     return scope == SecretScope.SECRET || SUSPECT.matcher(text).find()
         ? placeholders.of(text)
         : text;
+  }
+
+  /** Returns whether a recording gets a stack file or a manifest, and no script that has one. */
+  private boolean isRecordedManifest() {
+    return placeholders.isForRecording()
+        && KNOWN_KEY.matcher(text).find()
+        && (isMapping(text) || !HERE_DOCUMENT.matcher(text).find());
+  }
+
+  /** Hides each document of a broken file by itself, since kubectl applies the intact ones. */
+  private String hideParts() {
+    var hidden = new StringBuilder();
+    for (String part : text.split("(?m)^(?=---)", -1)) {
+      var document = new SecretDocument(placeholders, part);
+      hidden.append(
+          document.read(SecretScope.PUBLIC)
+              ? document.rewritten()
+              : placeholders.inBrokenDocument(part));
+    }
+    return hidden.toString();
   }
 
   /** Returns the paths that a stack file gives for its secrets, after {@link #hide}. */
@@ -113,10 +150,16 @@ final class SecretDocument {
       return;
     }
     if (node instanceof MappingNode mapping) {
-      visitMapping(mapping, scope);
+      // A service may have the name of a field, such as "test".
+      visitMapping(mapping, name, scope == SecretScope.COMMAND ? SecretScope.PUBLIC : scope);
     } else if (node instanceof SequenceNode list) {
       String previous = "";
+      var beginning = new StringBuilder();
       for (Node item : list.getValue()) {
+        if (scope == SecretScope.COMMAND) {
+          beginnings.put(item, beginning.toString());
+          beginning.append(value(item)).append(' ');
+        }
         visit(item, previous.matches("-[\\w-]+|CMD-SHELL") ? previous : "", scope);
         previous = value(item);
       }
@@ -125,14 +168,14 @@ final class SecretDocument {
       // Null deletes a key in a patch.
       boolean isSyntax =
           name.equals("$patch") || (scalar.isPlain() && value(scalar).matches("null|~"));
-      String hidden = isSyntax ? value(scalar) : hideValue(name, value(scalar), scope);
+      String hidden = isSyntax ? value(scalar) : hideScalar(scalar, name, scope);
       if (!hidden.equals(value(scalar))) {
         replacements.put(scalar, hidden);
       }
     }
   }
 
-  private void visitMapping(MappingNode mapping, SecretScope outer) {
+  private void visitMapping(MappingNode mapping, String name, SecretScope outer) {
     var fields = new HashMap<String, String>();
     mapping
         .getValue()
@@ -148,6 +191,9 @@ final class SecretDocument {
       visit(entry.getKeyNode(), "", SecretScope.PUBLIC);
       if (key.equals("value") && fields.containsKey("op")) {
         visitPatchValue(entry.getValueNode(), fields.getOrDefault("path", ""), scope);
+      } else if (name.equals("metadata") && key.equals("labels")) {
+        // Kubernetes' selectors need them.
+        visit(entry.getValueNode(), key, scope);
       } else {
         visit(
             entry.getValueNode(),
@@ -172,10 +218,36 @@ final class SecretDocument {
       case "SECRET stringData" -> SecretScope.STRING_DATA;
       case "PUBLIC binaryData" -> SecretScope.BINARY_DATA;
       case "PUBLIC secrets" -> SecretScope.STACK_SECRETS;
-      case "PUBLIC env" -> SecretScope.POD_VARIABLES;
+      case "PUBLIC env", "PUBLIC httpHeaders" -> SecretScope.POD_VARIABLES;
       case "PUBLIC environment", "PUBLIC Env", "POD_VARIABLES value" -> SecretScope.VARIABLES;
+      case "PUBLIC command",
+          "PUBLIC args",
+          "PUBLIC entrypoint",
+          "PUBLIC test",
+          "PUBLIC Command",
+          "PUBLIC Args",
+          "PUBLIC Entrypoint",
+          "PUBLIC Cmd",
+          "PUBLIC Test" ->
+          SecretScope.COMMAND;
+      case "PUBLIC labels", "PUBLIC Labels", "PUBLIC annotations" -> SecretScope.LABELS;
       default -> scope;
     };
+  }
+
+  private String hideScalar(ScalarNode scalar, String name, SecretScope scope) {
+    String hidden = hideValue(name, value(scalar), scope);
+    if (scope == SecretScope.COMMAND) {
+      return placeholders.inWords(
+          placeholders.inLogins(beginnings.getOrDefault(scalar, ""), hidden));
+    } else if (scope != SecretScope.LABELS) {
+      return hidden;
+    }
+
+    // In a list, a label begins with its name.
+    int start = name.isEmpty() ? hidden.indexOf('=') + 1 : 0;
+    String prefix = hidden.substring(0, start);
+    return prefix + placeholders.ofLabel(name + prefix, hidden.substring(start));
   }
 
   private String hideValue(String name, String value, SecretScope scope) {
@@ -191,7 +263,8 @@ final class SecretDocument {
       secretFiles.add(value);
       return value;
     } else if (name.endsWith("last-applied-configuration")) {
-      return new SecretDocument(placeholders, value).hide(scope);
+      return new SecretDocument(placeholders, value)
+          .hide(scope == SecretScope.LABELS ? SecretScope.PUBLIC : scope);
     } else if (isPassword) {
       return placeholders.ofPassword(value);
     } else if (name.matches("[^-].*") && value.contains("\n")) {

@@ -1,13 +1,16 @@
 package dev.swarmsim.server.observed;
 
 import com.google.protobuf.ByteString;
+import dev.swarmsim.simulator.container.utility.Utilities;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,7 +27,8 @@ final class SecretPlaceholders {
   /**
    * Charts put the hash of a secret into an annotation, against which a password could be guessed.
    */
-  private static final Pattern PASSWORD_NAME = Pattern.compile(NAME + "$|^checksum/.*(sec|cred)");
+  private static final Pattern PASSWORD_NAME =
+      Pattern.compile(NAME + "$|(?i:_pw|^authorization)$|^checksum/.*(sec|cred)");
 
   private static final Pattern SWARM_TOKEN = Pattern.compile("SWM(TKN|KEY)-1-[\\w+/=-]+\\s*");
   private static final Pattern VARIABLE = Pattern.compile("\\$[{(]?(\\w+)");
@@ -60,6 +64,38 @@ final class SecretPlaceholders {
                   + QUOTED
                   + "|(\\S*[^\\s;'\"]))"));
 
+  /** Logins in a command or a label, whatever they look like. The group is the password. */
+  private static final List<Pattern> LOGINS =
+      Stream.of(
+              "\\bBearer +",
+              "(?i:Authorization): *Basic +",
+              "\\b(?:mysql|mariadb)[\\w-]* (?:[^;|&\n]*? )?-p['\"]?(?!\\d+:\\d)",
+              "\\bcurl (?:[^;|&\n]*? )?(?:-u ?|--user[ =])['\"]?[^\\s:]*:",
+              "\\bredis-cli (?:[^;|&\n]*? )?-a ['\"]?",
+              ":\\$+(?:apr1|2[aby]|[156])\\$+")
+          .map(start -> Pattern.compile(start + "(?!hidden[-:]|[$%{<`])([^\\s'\"\\\\;|&,)]+)"))
+          .toList();
+
+  private static final Pattern DEFAULT_VALUE = Pattern.compile("(\\$\\{(\\w+):?-)([^${}]+)(?=})");
+
+  /**
+   * A word of a command or a label, after the flag, origin of a URL or variable that it follows.
+   */
+  private static final Pattern WORD =
+      Pattern.compile(
+          "(-[a-zA-Z]|\\w++://[\\w.:-]++/|\\$\\{?\\w++(?::?[-+?])?)?+([^\\s'\"`;|&<>(){}\\[\\]$,=\\\\]*+)");
+
+  /** Names, numbers and placeholders between punctuation, which a simulated program may need. */
+  private static final Pattern PLAIN_WORD =
+      Pattern.compile(
+          "(?:\\P{Alnum}|(?:[a-z]{0,15}+(?:[A-Z][a-z]{2,15}+)*+|[A-Z]{1,15}|[a-z]{1,6}\\d{1,2}"
+              + "|\\d{1,9}[a-zA-Z]{0,2}|h?\\d+x+|\\p{Alnum}{1,4})(?<=\\p{Alnum})(?!\\p{Alnum}))*+");
+
+  /** In a document that does not parse: a key or an escape, or else, as the group, other text. */
+  private static final Pattern BROKEN_PART =
+      Pattern.compile(
+          "(?m)^[ \\t-]*+[\\w./-]++:(?!\\S)|\\\\.|([\\p{L}\\p{N}][\\p{L}\\p{N}_+/=.-]*+)");
+
   /** A client's value that is too common to be searched for, such as {@code true} or a path. */
   private static final Pattern COMMON =
       Pattern.compile("(?s).{0,7}|[A-Za-z][a-z]{0,10}|(/[a-z.]{1,11})++/?");
@@ -80,11 +116,18 @@ final class SecretPlaceholders {
           "(?i)(.*[_.])?(HOSTS?|(HOST|USER)?NAME|SERVERS?|ADDR(ESS)?|PORT|SERVICE|NAMESPACE|USER|DB"
               + "|DATABASE|FILE|DIR|PATH|IMAGE|TAG|VERSION)");
 
-  /** An address without a token, or a value that is put together from others. */
+  /** The labels and annotations that clients and controllers act on. */
+  private static final Pattern PUBLIC_LABEL =
+      Pattern.compile(
+          "com\\.docker\\.|(dev\\.)?swarmsim\\.|([a-z]+\\.)?(beta\\.)?(kubernetes\\.io|helm\\.sh)/");
+
+  /** An address without a token, or a value that has a placeholder already. */
   private static final Pattern PUBLIC_VALUE =
       Pattern.compile(
-          "(?s)(\\w+://[\\w.-]+(:\\d{1,5})?|[\\w.-]+:\\d{1,5})(/[a-z]{0,15})*+"
-              + "|.*(\\$[{(]|\\$[A-Z_]{2}|\\{\\{|hidden[-:]\\d).*");
+          "(?s)(\\w+://[\\w.-]+(:\\d{1,5})?|[\\w.-]+:\\d{1,5})(/[a-z]{0,15})*+|.*hidden[-:]\\d.*");
+
+  /** The sign of a value that is put together from others. */
+  private static final Pattern REFERENCE = Pattern.compile("\\$[{(]|\\$[A-Z_]{2}|\\{\\{");
 
   private record NamedValue(String name, String value) {}
 
@@ -151,6 +194,10 @@ final class SecretPlaceholders {
 
   /** Returns what a recording has of a variable's value, which may be a secret under any name. */
   String ofVariable(String name, String value) {
+    if (REFERENCE.matcher(value).find() && !PUBLIC_VARIABLE.matcher(name).matches()) {
+      return inWords(value);
+    }
+
     boolean isPublic =
         COMMON.matcher(value).matches()
             || PUBLIC_VARIABLE.matcher(name).matches()
@@ -160,6 +207,84 @@ final class SecretPlaceholders {
     return isPublic || recording.filter(hides -> hides.test(value)).isEmpty()
         ? value
         : ofSameLength(value);
+  }
+
+  /**
+   * Returns what a recording has of a command, a label or a value with references: its syntax and
+   * its plain words. Each other word, and each default of a variable, is treated as a variable.
+   */
+  String inWords(String text) {
+    if (recording.isEmpty()) {
+      return text;
+    }
+
+    String withDefaults =
+        DEFAULT_VALUE
+            .matcher(text)
+            .replaceAll(found -> {
+              String name = found.group(2);
+              String value = found.group(3);
+              return Matcher.quoteReplacement(
+                  found.group(1) + (isPasswordName(name) ? of(value) : ofVariable(name, value)));
+            });
+    return WORD.matcher(withDefaults)
+        .replaceAll(found -> {
+          String word = found.group(2);
+          String shown = isPlain(word) ? word : ofVariable("", word);
+          return Matcher.quoteReplacement(Objects.toString(found.group(1), "") + shown);
+        });
+  }
+
+  /** Returns what a recording has of a Docker label or an annotation. */
+  String ofLabel(String name, String value) {
+    return PUBLIC_LABEL.matcher(name).lookingAt() ? value : inWords(value);
+  }
+
+  private static boolean isPlain(String word) {
+    return PLAIN_WORD.matcher(word).matches() || Utilities.isProgram(word);
+  }
+
+  /**
+   * Returns what a recording has of a document that does not parse. Any word in it may be a secret,
+   * so only its keys and punctuation stay, which decide the parser's error.
+   */
+  String inBrokenDocument(String text) {
+    String hidden =
+        BROKEN_PART
+            .matcher(text)
+            .replaceAll(found -> {
+              String word = found.group(1);
+              if (word == null) {
+                return Matcher.quoteReplacement(found.group());
+              }
+              // A name or a number has another meaning in the rest of the recording.
+              return isPlain(word) ? "x".repeat(word.length()) : of(word);
+            });
+    if (!hidden.equals(text)) {
+      // Its passwords, and the whole text, may occur in other places too.
+      inText(text);
+      of(text);
+    }
+    return hidden;
+  }
+
+  /** Hides the logins in the end of a command, which follows a given beginning. */
+  String inLogins(String beginning, String end) {
+    String hidden = end;
+    for (Pattern login : LOGINS) {
+      hidden =
+          login
+              .matcher(beginning + hidden)
+              .replaceAll(found -> {
+                String start = found.group().substring(0, found.start(1) - found.start());
+                boolean isNew =
+                    found.start(1) >= beginning.length()
+                        && !sameLengths.containsValue(found.group(1));
+                return Matcher.quoteReplacement(isNew ? start + of(found.group(1)) : found.group());
+              })
+              .substring(beginning.length());
+    }
+    return hidden;
   }
 
   /** Returns the placeholders of a recording, by value. */
@@ -255,7 +380,9 @@ final class SecretPlaceholders {
     }
     if (previous.matches("-[a-z]*c|CMD-SHELL|--(args|entrypoint|health-cmd)")) {
       // In a script a password ends with its word, and not with the line.
-      return inText("; " + word).substring(2);
+      String script = inText("; " + word).substring(2);
+      // After -c, a single word may be a file or a container.
+      return script.contains(" ") ? inWords(script) : script;
     }
     Matcher pair = ASSIGNMENT.matcher(word);
     if (!pair.matches()) {
@@ -270,6 +397,9 @@ final class SecretPlaceholders {
     }
 
     String value = other.apply(pair.group(2));
+    if (previous.matches("--(container-)?label(-add)?")) {
+      return start + ofLabel(pair.group(1), value);
+    }
     boolean isVariable =
         previous.matches("-e|--env(-add)?|--build-arg") || pair.group(1).matches("[A-Z][A-Z0-9_]*");
     return start + (isVariable ? ofVariable(pair.group(1), value) : value);
@@ -289,7 +419,7 @@ final class SecretPlaceholders {
       end = found.end(group);
     }
     return VARIABLE_IN_TEXT
-        .matcher(hidden + text.substring(end))
+        .matcher(inLogins("", hidden + text.substring(end)))
         .replaceAll(variable -> {
           String value = variable.group(2).replaceAll("^[\"']|[\"']$", "");
           String shown = variable.group(2).replace(value, ofVariable(variable.group(1), value));

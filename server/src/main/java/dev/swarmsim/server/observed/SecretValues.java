@@ -232,7 +232,7 @@ public final class SecretValues {
             result, Matcher.quoteReplacement(StepQuoting.quote(word.prefix() + hidden)));
       }
     }
-    return quoted.appendTail(result).toString();
+    return placeholders.inLogins("", quoted.appendTail(result).toString());
   }
 
   private String hideWord(String outline, String flag, String value) {

@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
+import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.Collections;
 import java.util.List;
@@ -115,6 +116,65 @@ class SecretFreeScenarioTest {
                 "{at: 30s, shell: 'docker ps | grep -q \"post[g]\"', exit: 1}"));
 
     assertTrue(text.matches("(?s).*POSTGRES_PASSWORD=hidden-\\d postgres.*"), text);
+  }
+
+  private static ScenarioSpec deploying(String stack) throws ScenarioException {
+    return read(
+        """
+        cluster: {managers: 1}
+        files: {stack.yml: %s}
+        steps: [{at: 2s, docker: stack deploy -d -c stack.yml s, shows: no such text}]
+        """
+            .formatted(Json.compact(stack)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "environment: {SK: '${SK:-otter-candle}'}",
+        "command: [serve, otter7candle]",
+        "labels: [a=otter7candle]",
+        "labels: {users: 'me:$$apr1$$otter'}",
+        "healthcheck: {test: [CMD, mysqladmin, ping, -potter]}",
+        "healthcheck: {test: 'curl -u me:otter localhost'}",
+        "healthcheck: {test: 'curl -H \"Authorization: Bearer otter\" localhost'}"
+      })
+  void secretInASettingOfAServiceIsHidden(String setting) throws ScenarioException {
+    hidden(deploying("services: {test: {image: nginx, " + setting + "}}\n"));
+  }
+
+  @Test
+  void shortPasswordHasOnePlaceholderInAVariableAndACommand() throws ScenarioException {
+    String text =
+        hidden(
+            deploying(
+                "services: {a: {image: nginx, environment: {PASS: otter}, command: mysql"
+                    + " -potter}}\n"));
+
+    assertTrue(text.matches("(?s).*PASS: \\W*(h\\dx+)\\W.*mysql -p\\1.*"), text);
+  }
+
+  @Test
+  void plainWordsOfCommandsAndLabelsStay() throws ScenarioException {
+    ScenarioSpec scenario =
+        deploying(
+            """
+            services:
+              a:
+                image: nginx
+                command: sh -c 'wget -qO- http://api:8080/healthz | base64; sleep $${WAIT:-10}'
+                labels: [traefik.http.routers.a.rule=Host(`shop.example.com`), zone=eu-west-1a]
+            """);
+
+    assertEquals(Optional.of(scenario), SecretFreeScenario.of(scenario, RunSettings.DEFAULT));
+  }
+
+  @Test
+  void brokenStackFileKeepsItsKeysAndLosesItsValues() throws ScenarioException {
+    String text =
+        hidden(deploying("services:\n  a:\n    environment:\n      SK: otter\n     b: [\n"));
+
+    assertTrue(text.contains("SK: xxxxx"), text);
   }
 
   @Test
