@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -35,19 +36,22 @@ final class AnswerFiles {
     }
   }
 
+  /** A line of a table that is taken as its title or its headings, and not as a student. */
+  record Heading(String place, String text) {}
+
   private AnswerFiles() {}
 
   /**
    * @throws UserErrorException if the path cannot be read, or has no answer
    */
-  static List<HandedIn> read(Path path) {
+  static List<HandedIn> read(Path path, Consumer<Heading> headings) {
     try {
       List<HandedIn> found =
           Files.isDirectory(path)
               ? inDirectory(path)
               : ScenarioLoader.isYaml(path)
                   ? ofStudent(path, "")
-                  : new AnswerText(path.toString(), text(path)).ofClass();
+                  : new AnswerText(path.toString(), text(path)).ofClass(headings);
       if (found.isEmpty()) {
         throw new UserErrorException(
             ExitCode.USAGE,

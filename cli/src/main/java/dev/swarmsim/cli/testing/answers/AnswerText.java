@@ -2,11 +2,13 @@ package dev.swarmsim.cli.testing.answers;
 
 import dev.swarmsim.cli.input.ScenarioLink;
 import dev.swarmsim.cli.testing.answers.AnswerFiles.HandedIn;
+import dev.swarmsim.cli.testing.answers.AnswerFiles.Heading;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,11 +30,14 @@ final class AnswerText {
   private static final Pattern SENDER = Pattern.compile("(?i)from: *+([^<]*+)(.*)");
 
   /**
-   * A cell that makes its row the heading of a table. Unlike "Student 3", an address or "no
+   * A cell that can make its row the heading of a table. Unlike "Student 3", an address or "no
    * answer", it says nothing about one student.
    */
-  private static final Pattern HEADING_CELL =
-      Pattern.compile("(?i)[^\\d@]*(name|student)s?|((your|the|answer) )*(link|url|answer)s?");
+  private static final Pattern NAME_CELL = Pattern.compile("(?i)[^\\d@]*(name|student)s?");
+
+  /** The like for the column of the links. Elsewhere it may be a surname. */
+  private static final Pattern LINK_CELL =
+      Pattern.compile("(?i)((your|the|answer) )*(link|url|answer)s?");
 
   private static final Pattern NAME_HEADING = Pattern.compile("(?i).*(name|student).*");
   private static final int MAX_WRAPPED_LINES = 2_000;
@@ -42,7 +47,7 @@ final class AnswerText {
    *
    * @param rest its text without the links
    */
-  private record Row(int number, String rest, List<String> links) {}
+  private record Row(int number, String text, String rest, List<String> links) {}
 
   private final String file;
   private final List<String> lines;
@@ -64,7 +69,8 @@ final class AnswerText {
   /** Reads the row that starts at a line, and returns the index of the next row's first line. */
   private int readRow(int first) {
     int next = endOfQuotes(first);
-    String rest = String.join(" ", lines.subList(first, next));
+    String text = String.join(" ", lines.subList(first, next));
+    String rest = text;
     var links = new ArrayList<String>();
     // An HTML file has each link twice: as the target, and as its text.
     for (String link : LINK.matcher(rest).results().map(MatchResult::group).distinct().toList()) {
@@ -74,7 +80,7 @@ final class AnswerText {
       rest = rest.replace(link, " ");
     }
     if (!links.isEmpty() || !plain(rest).isEmpty()) {
-      rows.add(new Row(first + 1, rest, links));
+      rows.add(new Row(first + 1, text, rest, links));
     }
     return next;
   }
@@ -120,12 +126,18 @@ final class AnswerText {
     }
   }
 
-  /** Returns a row for each student of a list or table, or for each sender of mail. */
-  List<HandedIn> ofClass() {
+  /**
+   * Returns a row for each student of a list or table, or for each sender of mail.
+   *
+   * @param headings receives each line that is taken as a title or as the headings of a table
+   */
+  List<HandedIn> ofClass(Consumer<Heading> headings) {
     if (rows.stream().allMatch(row -> row.links().isEmpty())) {
       return List.of();
     }
-    return rows.stream().anyMatch(row -> SENDER.matcher(row.rest()).matches()) ? mails() : table();
+    return rows.stream().anyMatch(row -> SENDER.matcher(row.rest()).matches())
+        ? mails()
+        : table(headings);
   }
 
   /** Returns the links of a text that one student has sent. */
@@ -170,14 +182,19 @@ final class AnswerText {
     return answers.isEmpty() ? quoted.subList(0, 1) : answers;
   }
 
-  private List<HandedIn> table() {
+  private List<HandedIn> table(Consumer<Heading> headings) {
     List<Row> above = rows.stream().takeWhile(row -> row.links().isEmpty()).toList();
     Optional<Row> heading =
         above.stream()
             .filter(row -> headings(row) > 0)
-            .max(Comparator.comparingLong(AnswerText::headings));
+            .max(Comparator.comparingLong(this::headings));
+    int first = heading.map(rows::indexOf).orElse(-1) + 1;
+    for (Row row : rows.subList(0, first)) {
+      headings.accept(new Heading(file + ":" + row.number(), plain(row.rest())));
+    }
+
     var found = new ArrayList<HandedIn>();
-    for (Row row : rows.subList(heading.map(rows::indexOf).orElse(-1) + 1, rows.size())) {
+    for (Row row : rows.subList(first, rows.size())) {
       String name = heading.flatMap(cells -> nameIn(row, cells.rest())).orElse(plain(row.rest()));
       row.links().forEach(link -> found.add(handedIn(row, name, link)));
       if (row.links().isEmpty()) {
@@ -187,10 +204,38 @@ final class AnswerText {
     return found;
   }
 
-  private static long headings(Row row) {
-    return cells(row.rest(), separatorOf(row.rest())).stream()
-        .filter(cell -> HEADING_CELL.matcher(plain(cell)).matches())
-        .count();
+  /**
+   * Counts the cells of a row that can only be headings. A student's row has none: it is empty in
+   * the column of the links, or has the same words as the rows with links, such as a role.
+   */
+  private long headings(Row row) {
+    char separator = separatorOf(row.rest());
+    List<String> cells = cells(row.rest(), separator);
+    List<List<String>> answered =
+        rows.stream()
+            .filter(other -> !other.links().isEmpty())
+            .map(other -> cells(other.text(), separator))
+            .toList();
+
+    boolean headsLinks = false;
+    long count = 0;
+    for (int i = 0; i < cells.size(); i++) {
+      String cell = plain(cells.get(i));
+      List<String> column = column(answered, i);
+      boolean hasLinks = column.stream().anyMatch(below -> LINK.matcher(below).find());
+      boolean recurs = column.stream().anyMatch(below -> plain(below).equalsIgnoreCase(cell));
+      headsLinks |= hasLinks && !cell.isEmpty();
+      if (!recurs
+          && (NAME_CELL.matcher(cell).matches()
+              || (hasLinks && LINK_CELL.matcher(cell).matches()))) {
+        count++;
+      }
+    }
+    return headsLinks ? count : 0;
+  }
+
+  private static List<String> column(List<List<String>> table, int index) {
+    return table.stream().filter(row -> index < row.size()).map(row -> row.get(index)).toList();
   }
 
   private static char separatorOf(String heading) {

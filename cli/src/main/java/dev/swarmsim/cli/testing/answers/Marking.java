@@ -35,6 +35,7 @@ public final class Marking {
   private final CliContext context;
   private final LongSupplier clock;
   private final List<Row> rows = new ArrayList<>();
+  private final List<String> headings = new ArrayList<>();
 
   /**
    * Prepares the marking of one exercise.
@@ -52,7 +53,7 @@ public final class Marking {
 
   /** Marks the answers at a path, prints the report, and returns the exit code. */
   public int run(Path answers, boolean asJson, ReportSink sink) {
-    for (AnswerFiles.HandedIn handedIn : AnswerFiles.read(answers)) {
+    for (AnswerFiles.HandedIn handedIn : AnswerFiles.read(answers, this::note)) {
       long beganNanos = clock.getAsLong();
       Marker.Mark mark =
           marker.mark(
@@ -68,9 +69,17 @@ public final class Marking {
         print(rows.getLast(), sink);
       }
     }
+    if (!asJson) {
+      headings.forEach(heading -> sink.line("taken as a heading or title: " + heading));
+    }
     sink.line(asJson ? json() : "\n" + total());
     sink.commit();
     return count(Marker.Result.PASSED) == rows.size() ? ExitCode.SUCCESS : ExitCode.CHECK_FAILED;
+  }
+
+  private void note(AnswerFiles.Heading heading) {
+    headings.add(
+        Prose.oneLine(heading.place()) + ": " + shortened(heading.text(), MAX_NAME_LENGTH));
   }
 
   private Row row(AnswerFiles.HandedIn handedIn, Marker.Mark mark) {
@@ -146,6 +155,7 @@ public final class Marking {
         JsonOutput.by(Version.build())
             .put("exercise", scenario.name())
             .put("goals", scenario.goals().size())
+            .put("headings", headings)
             .put("answers", rows.stream().map(Marking::json).toList()));
   }
 

@@ -20,6 +20,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -180,6 +181,31 @@ class MarkingTest {
       assertEquals(
           List.of("Zoë passed"), brief(mark(Files.write(directory.resolve("list.csv"), bytes))));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Ann Lee,Student,\nCy,Student,ill\nBob,Student,%s",
+        "Lee,Ann,\nLink,Anna,\nWu,Bob,%s",
+        "Lee,Ann,\nLink,Anna,ill\nWu,Bob,%s",
+        "Ann,Student,\nCy,Guest,\nBob,Guest,%s"
+      })
+  void aHeadingWordInAStudentsRowMakesNoHeading(String form) throws IOException {
+    assertEquals(3, mark(form.formatted(link(RIGHT))).size());
+  }
+
+  @Test
+  void eachLineThatIsTakenAsAHeadingIsNamed() {
+    var headings = new ArrayList<AnswerFiles.Heading>();
+
+    new AnswerText("list", "Homework 3;\nName;Link\nZoë;" + link(RIGHT)).ofClass(headings::add);
+
+    assertEquals(
+        List.of(
+            new AnswerFiles.Heading("list:1", "Homework 3"),
+            new AnswerFiles.Heading("list:2", "Name Link")),
+        headings);
   }
 
   @ParameterizedTest
