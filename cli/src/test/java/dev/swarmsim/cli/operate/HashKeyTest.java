@@ -108,7 +108,23 @@ class HashKeyTest {
 
     String report = plan(file).out();
     assertContains("without the hash key they cannot be compared", report);
+    assertContains("SWARMSIM_KEYS", report);
     assertContains("the data of config s_site is unchanged", report);
+  }
+
+  @Test
+  void importSaysThatTheKeyOfTheEarlierOneIsMissing() throws Exception {
+    String first = importSwarm("a.swarm", "first");
+    loseKey(swarm(first).keyId());
+
+    WorldStage stage = ImportFixtures.open(ImportFixtures.scenario("cluster: {managers: 1}"));
+    stage.runFor(ImportFixtures.MINUTE_NANOS);
+    try (var engine = new CannedEngine(stage.capture().objects())) {
+      String second = home.resolve("b.swarm").toString();
+      var result = type("import", "-H", engine.host(), "--earlier", first, "-o", second);
+
+      assertContains("this import gets a new one", result.err());
+    }
   }
 
   @Test

@@ -85,7 +85,7 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
             .earlier()
             .map(file -> ImportRequest.parse(file, ClusterFile::parse).capture().hidden())
             .filter(HiddenValues::canCompare)
-            .orElseGet(ImportRequest::newKey);
+            .orElseGet(request::newKey);
     var items = new AtomicLong();
     Runnable progress =
         () -> {

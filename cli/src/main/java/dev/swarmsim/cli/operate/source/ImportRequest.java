@@ -33,8 +33,13 @@ public record ImportRequest(
     Consumer<String> warnings) {
   private static final int KEY_BYTES = 16;
 
-  /** Returns a random hash key. */
-  public static HiddenValues newKey() {
+  /** Returns a random hash key, and warns if the user has asked for that of an earlier import. */
+  public HiddenValues newKey() {
+    earlier.ifPresent(file ->
+        warnings.accept(
+            "warning: \"%s\" has no hash key of \"%s\", so this import gets a new one, and diff cannot compare their hidden values; set SWARMSIM_KEYS to the directory that has the key"
+                .formatted(HashKeys.directory(), file)));
+
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
     return new HiddenValues(HexFormat.of().formatHex(key));

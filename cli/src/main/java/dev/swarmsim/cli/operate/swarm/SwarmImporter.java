@@ -131,7 +131,7 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
                     .flatMap(named -> earlier(request))
                     .map(SwarmFile::hidden)
                     .filter(HiddenValues::canCompare))
-            .orElseGet(ImportRequest::newKey);
+            .orElseGet(request::newKey);
     // Placeholders that came without their key do not fit a new one.
     boolean keepsKey = !ImportGap.HASH_KEY.isIn(capture) && request.keep(values);
     SwarmFile hidden = SwarmFile.hiding(capture, values);

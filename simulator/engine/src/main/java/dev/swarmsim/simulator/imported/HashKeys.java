@@ -20,6 +20,10 @@ public final class HashKeys {
   /** The swarm label in which a simulated copy shows the id, so that it can be imported in turn. */
   public static final String ID_LABEL = "swarmsim.hash-key-id";
 
+  /** Ends a message about a missing key. It is the same on each machine. */
+  public static final String HINT =
+      " (the key is expected in SWARMSIM_KEYS, by default ~/.local/state/swarmsim/keys)";
+
   private static final int ID_DIGITS = 24;
 
   private HashKeys() {}

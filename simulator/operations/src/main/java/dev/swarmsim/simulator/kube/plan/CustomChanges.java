@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.imported.HashKeys;
 import dev.swarmsim.simulator.kube.harm.CustomRoute;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.imported.CustomDefinition;
@@ -156,7 +157,9 @@ final class CustomChanges {
     } else {
       if (!known.key().canCompare()) {
         advice.add(
-            "With the hash key of its import, the plan would show which custom resources change.");
+            "With the hash key of its import, the plan would show which custom resources change"
+                + HashKeys.HINT
+                + ".");
       }
       add(manifest, ObjectChange.Operation.UNKNOWN, List.of(), "which cannot be compared");
     }

@@ -5,6 +5,7 @@ import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.imported.HashKeys;
 import dev.swarmsim.simulator.kube.harm.KubeObservations;
 import dev.swarmsim.simulator.kube.imported.ImportedKinds;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
@@ -114,7 +115,7 @@ final class WrittenObjects {
       doubts.addAll(unknowns.unread().in(namespace, ApiKind.AUTOSCALER));
     }
     if (unknowns.lacksHashKey() && settings.stream().anyMatch(ObjectDiff::isHidden)) {
-      doubts.add("hidden values, which the file has no key to compare");
+      doubts.add("hidden values, which the file has no key to compare" + HashKeys.HINT);
     }
     Tree object = now.isEmpty() ? old : now;
     boolean hasPods =

@@ -12,6 +12,7 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.imported.HashKeys;
 import dev.swarmsim.simulator.imported.ImportGap;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.plan.ObjectChange;
@@ -232,7 +233,9 @@ final class Assumptions {
                 .anyMatch(setting ->
                     setting.after().isPresent()
                         && setting.before().equals(Optional.of(Advice.HIDDEN)))
-        ? Stream.of("the hidden values differ; without the hash key they cannot be compared")
+        ? Stream.of(
+            "the hidden values differ; without the hash key they cannot be compared"
+                + HashKeys.HINT)
         : Stream.empty();
   }
 
