@@ -195,6 +195,7 @@ public final class ServeCommand extends CliCommand {
       print("metrics: http://%s/metrics".formatted(text(server.control())));
       recorder.place().ifPresent(place -> print("record:  " + place));
       session.reached().ifPresent(reached -> print("resumed: " + reached));
+      recording.otherBranches().ifPresent(this::printError);
       notes.forEach(this::printError);
       replaced.ifPresent(old -> printError("the earlier recording is kept: " + old));
       if (fresh.isLockstep()) {

@@ -7,9 +7,12 @@ import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** Options of {@code serve} for resuming and recording a session. */
@@ -64,6 +67,22 @@ final class SessionOptions {
               .formatted(resumed.get()));
     }
     return Optional.of(Session.read(SessionDirectory.of(resumed.get()), at, reader));
+  }
+
+  /** Returns the line that names the other branches of the resumed session, if it has any. */
+  Optional<String> otherBranches() {
+    List<String> names =
+        resumed.stream()
+            .flatMap(path -> Stream.ofNullable(path.toFile().listFiles()).flatMap(Stream::of))
+            .filter(file -> file.getName().matches("branch-\\d+"))
+            .map(File::getPath)
+            .sorted()
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "this is the main branch; to continue another one, give --resume its directory: "
+                + String.join(", ", names));
   }
 
   /**
