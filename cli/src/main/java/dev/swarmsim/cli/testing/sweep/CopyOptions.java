@@ -74,7 +74,8 @@ final class CopyOptions {
     for (String name : List.of("GIT_DIR", "GIT_WORK_TREE")) {
       roots.add(real.apply(Path.of(environment.getOrDefault(name, ""))));
     }
-    var files = new ProjectFiles(named, !inPlace && Placeholders.workIn(out));
+    var files =
+        new ProjectFiles(named, new ClientFiles(environment), !inPlace && Placeholders.workIn(out));
     files.addRoots(inPlace ? List.of() : roots);
     var paths = new NamedPaths(command, environment, directory);
     files.addRoots(

@@ -10,11 +10,13 @@ import java.nio.file.attribute.FileTime;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** One job's copy of the project. It moves from run to run, and is restored for each. */
 final class DirectoryCopy {
   private final ProjectFiles files;
+  private final Map<Path, Path> linksToClientFiles;
 
   /** The version of each entry after the last restore, in the order of the entries. */
   private final long[] versions;
@@ -27,6 +29,7 @@ final class DirectoryCopy {
 
   DirectoryCopy(ProjectFiles files, Path root) {
     this.files = files;
+    this.linksToClientFiles = files.linksToClientFiles();
     this.versions = new long[files.entries.size()];
     this.root = root;
   }
@@ -71,6 +74,18 @@ final class DirectoryCopy {
     placeholders = files.placeholders();
     for (Path parent : placeholders.stream().map(Path::getParent).distinct().toList()) {
       Placeholders.markUnused(pathOf(parent));
+    }
+  }
+
+  /** Lets the links to the user's {@link ClientFiles} lead into a home, until the next restore. */
+  void leadTo(Path home) throws IOException {
+    for (Map.Entry<Path, Path> link : linksToClientFiles.entrySet()) {
+      Path copy = pathOf(link.getKey());
+      // Before a restart, the program may have put a file of its own there.
+      if (Files.isSymbolicLink(copy)) {
+        Files.delete(copy);
+        Files.createSymbolicLink(copy, home.resolve(link.getValue()));
+      }
     }
   }
 

@@ -55,6 +55,7 @@ final class ExternalProgram implements Program {
       TrialHome home = environment.home(cluster);
       UnaryOperator<String> redirect = text -> directory.redirect(home.redirect(text), run);
       Map<String, String> variables = environment.prepare(cluster, copy, redirect);
+      directory.leadTo(home.path(), run);
       WrapperScripts.install(run, variables);
       GitRemotes.install(run, variables);
       var arguments = new ArrayList<>(command);

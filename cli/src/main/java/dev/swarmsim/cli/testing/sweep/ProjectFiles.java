@@ -52,6 +52,7 @@ final class ProjectFiles {
   final boolean hasPlaceholders;
 
   private final Set<Path> named;
+  private final ClientFiles clientFiles;
   private final Queue<Path> pending = new ArrayDeque<>();
 
   /** The share of the limits that each top-level path uses. An error names the largest. */
@@ -62,7 +63,8 @@ final class ProjectFiles {
   /**
    * @param named the paths from {@code --share}
    */
-  ProjectFiles(Set<Path> named, boolean hasPlaceholders) {
+  ProjectFiles(Set<Path> named, ClientFiles clientFiles, boolean hasPlaceholders) {
+    this.clientFiles = clientFiles;
     this.named = named;
     this.hasPlaceholders = hasPlaceholders;
   }
@@ -87,6 +89,17 @@ final class ProjectFiles {
         .filter(entry -> entry.getValue() == Form.PLACEHOLDER)
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** Returns the links that lead to {@link ClientFiles}, with the places of those in a home. */
+  Map<Path, Path> linksToClientFiles() {
+    var links = new TreeMap<Path, Path>();
+    entries.forEach((path, form) -> {
+      if (form == Form.LINK) {
+        clientFiles.placeOf(FileSnapshot.realPath(path)).ifPresent(place -> links.put(path, place));
+      }
+    });
+    return links;
   }
 
   /** Returns the neighbour that contains a path; empty if the path is copied or shared. */
@@ -152,7 +165,7 @@ final class ProjectFiles {
         .ifPresent(tree -> Collections.addAll(pending, tree, tree.resolve(".git")));
     if (form == Form.DIRECTORY) {
       FileSnapshot.list(path).forEach(entry -> add(entry, topDepth));
-    } else if (form != Form.FILE) {
+    } else if (form != Form.FILE && clientFiles.placeOf(FileSnapshot.realPath(path)).isEmpty()) {
       shared.add(FileSnapshot.realPath(path));
     }
   }
@@ -160,7 +173,9 @@ final class ProjectFiles {
   private Form formOf(Path path) {
     if (path.endsWith("objects") && named.contains(path.getParent())) {
       return Form.BORROWED_OBJECTS;
-    } else if ((named.contains(path) && !GitFiles.isRepository(path)) || !Files.isReadable(path)) {
+    } else if ((named.contains(path) && !GitFiles.isRepository(path))
+        || !Files.isReadable(path)
+        || clientFiles.placeOf(path).isPresent()) {
       return Form.LINK;
     } else if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
       return Form.FILE;

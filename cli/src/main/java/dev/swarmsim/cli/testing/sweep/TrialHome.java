@@ -1,17 +1,17 @@
 package dev.swarmsim.cli.testing.sweep;
 
+import static dev.swarmsim.cli.testing.sweep.ClientFiles.DOCKER;
+import static dev.swarmsim.cli.testing.sweep.ClientFiles.KUBE;
+
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The home directory of one run. It has a link to each entry of the user's, except for those with
@@ -20,9 +20,6 @@ import java.util.regex.Pattern;
  * <p>Helm finds its cluster as kubectl does, so its repositories and plug-ins stay the user's.
  */
 final class TrialHome {
-  private static final String KUBE = ".kube";
-  private static final String DOCKER = ".docker";
-
   private static final Set<String> NOT_LINKED =
       Set.of(KUBE, DOCKER, ".testcontainers.properties", ".docker-java.properties");
 
@@ -47,6 +44,7 @@ final class TrialHome {
 
   private final Map<String, String> user;
   private final Path original;
+  private final ClientFiles clientFiles;
   private final Path path;
 
   /**
@@ -55,8 +53,15 @@ final class TrialHome {
    */
   TrialHome(Map<String, String> user, Path run) {
     this.user = user;
-    this.original = variable("HOME").orElse(Path.of(System.getProperty("user.home")));
+    this.original = ofUser(user);
+    this.clientFiles = new ClientFiles(user);
     this.path = run.resolve("home");
+  }
+
+  /** Returns the home directory that the user's variables name. */
+  static Path ofUser(Map<String, String> user) {
+    String home = user.getOrDefault("HOME", "");
+    return Path.of(home.isEmpty() ? System.getProperty("user.home") : home).toAbsolutePath();
   }
 
   private Optional<Path> variable(String name) {
@@ -101,11 +106,16 @@ final class TrialHome {
         link(entry);
       }
     }
+    // Docker Desktop installs its programs there.
+    Path programs = original.resolve(DOCKER, "bin");
+    if (Files.isDirectory(programs)) {
+      link(programs);
+    }
   }
 
   private void link(Path entry) throws IOException {
     try {
-      Files.createSymbolicLink(path.resolve(entry.getFileName()), entry);
+      Files.createSymbolicLink(path.resolve(original.relativize(entry)), entry);
     } catch (FileSystemException denied) {
       // Windows allows links only in developer mode. The variables still lead to most tools.
       if (FileSnapshot.IS_UNIX) {
@@ -123,25 +133,12 @@ final class TrialHome {
     DockerConfig.writeContext(path.resolve(DOCKER), dockerHost);
   }
 
-  /**
-   * Returns an argument or a variable in which the user's files of these clients are the run's. The
-   * user's shell has expanded {@code ~/.kube/config} and {@code $KUBECONFIG} before the sweep.
-   */
+  /** Returns an argument or a variable in which the user's {@link ClientFiles} are the run's. */
   String redirect(String text) {
-    var targets = new TreeMap<Path, Path>(Comparator.reverseOrder());
-    targets.put(original.resolve(KUBE), path.resolve(KUBE));
-    targets.put(original.resolve(DOCKER), path.resolve(DOCKER));
-    variable("KUBECONFIG")
-        .filter(Files::isRegularFile)
-        .ifPresent(file -> targets.put(file, path.resolve(KUBE, "config")));
+    return clientFiles.redirect(text, path);
+  }
 
-    String redirected = text;
-    for (Map.Entry<Path, Path> target : targets.entrySet()) {
-      redirected =
-          redirected.replaceAll(
-              "(?<![\\w.-])" + Pattern.quote(target.getKey().toString()) + "(?![\\w.-])",
-              Matcher.quoteReplacement(target.getValue().toString()));
-    }
-    return redirected;
+  Path path() {
+    return path;
   }
 }

@@ -154,6 +154,13 @@ final class WorkingDirectory implements AutoCloseable {
     idle.clear();
   }
 
+  /** Lets a run's copy reach the files of kubectl and docker only in the run's home. */
+  void leadTo(Path home, Path run) throws IOException {
+    if (inUse.containsKey(run)) {
+      inUse.get(run).leadTo(home);
+    }
+  }
+
   Path of(Path run) {
     return inUse.containsKey(run) ? inUse.get(run).pathOf(directory) : directory;
   }

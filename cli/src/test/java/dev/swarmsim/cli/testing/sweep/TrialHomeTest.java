@@ -85,6 +85,16 @@ class TrialHomeTest {
   }
 
   @Test
+  void programsOfDockerDesktopStayOnThePath() throws IOException {
+    assertTrue(write(".docker/bin/helper", "echo helped").toFile().setExecutable(true));
+    shell.with("PATH", home + "/.docker/bin:" + System.getenv("PATH"));
+
+    String report = sweep("helper");
+
+    assertTrue(report.contains("helped"), report);
+  }
+
+  @Test
   void filesThatNameTheUsersClustersAreAbsent() throws IOException {
     for (String name :
         List.of(".kube/config", ".kube/eu", ".docker/contexts/eu", ".testcontainers.properties")) {

@@ -55,6 +55,24 @@ class WorkingDirectoryTest {
         """);
   }
 
+  @Test
+  void relativePathsAndLinksToTheUsersKubeconfigLeadToTheRuns() throws Exception {
+    asUser(
+        """
+        mkdir .kube; echo production >.kube/config; ln -s "$HOME/.kube/config" shop/linked
+        echo production >shop/own.yaml
+        """);
+    variables.put("KUBECONFIG", home.resolve("shop/own.yaml").toString());
+    command = List.of("deploy", "../.kube/config");
+    open("shop");
+    String compare = "for f in linked own.yaml ../.kube/config; do cmp $f $KUBECONFIG; done";
+
+    // The second trial gets the copy of the first.
+    assertEquals("", trial(compare));
+    assertEquals("", trial(compare));
+    assertEquals("production", asUser("cat shop/linked"));
+  }
+
   private String asUser(String script) throws IOException, InterruptedException {
     var builder = new ProcessBuilder("sh", "-ec", script).directory(home.toFile());
     builder.environment().clear();
