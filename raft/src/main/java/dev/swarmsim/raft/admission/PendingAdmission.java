@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * member's first. There are two proofs:
  *
  * <ul>
- *   <li><b>Joining.</b> A majority of the other voters has stored the directory's id. Each stores
- *       only the first id of a member, and two such majorities overlap.
+ *   <li><b>Joining.</b> A majority of the other voters has stored the directory's id. Two such
+ *       majorities overlap, so a second directory always meets a roster that has the first.
  *   <li><b>Founding.</b> The member is in the <i>first majority</i>, the founders with the lowest
  *       ids, and all of those have responded. Any majority would not do: after 1 and 2 have
  *       committed, an emptied 2 and a late 3 would look like a new group whose member 1 is absent.

@@ -42,6 +42,11 @@ public record Roster(Directory own, OptionalLong group, List<Directory> director
     return group.isPresent();
   }
 
+  /** Returns whether a member has had two directories, and so has lost one. */
+  public boolean isLost(MemberId member) {
+    return directories.stream().filter(listed -> listed.member().equals(member)).count() > 1;
+  }
+
   /** Returns whether any directory of a member is listed. */
   public boolean lists(MemberId member) {
     for (Directory listed : directories) {

@@ -1,8 +1,11 @@
 package dev.swarmsim.raft.host;
 
 import dev.swarmsim.raft.Configuration;
+import dev.swarmsim.raft.Effect;
+import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.raft.MembershipChange;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.admission.Directory;
@@ -101,6 +104,41 @@ final class AdmissionGate {
     return roster.admitted();
   }
 
+  /** Returns the requests of a leader, and fails those that would add a lost member again. */
+  List<Request> admit(List<Request> batch) {
+    List<Request> admitted = batch;
+    for (Request request : batch) {
+      // Only the change is of interest here, and not the number of the request.
+      if (request instanceof Request.Place place
+          && place.input().apply(0) instanceof Input.Change(var _, var change)
+          && lostMemberIn(change).isPresent()) {
+        request.fail(
+            new RaftException.Refused(
+                Effect.Refusal.INVALID_CHANGE,
+                "member %s has lost its log, and its id stays taken; add it under a new id"
+                    .formatted(lostMemberIn(change).orElseThrow())));
+        admitted = admitted.stream().filter(other -> !other.equals(request)).toList();
+      }
+    }
+    return admitted;
+  }
+
+  private Optional<MemberId> lostMemberIn(MembershipChange change) {
+    return switch (change) {
+      case MembershipChange.AddVoter(var member) -> ifLost(member.id());
+      case MembershipChange.AddLearner(var member) -> ifLost(member.id());
+      case MembershipChange.Together together ->
+          together.changes().stream().flatMap(one -> lostMemberIn(one).stream()).findFirst();
+      case MembershipChange.Remove _, MembershipChange.LeaveJoint _ -> Optional.empty();
+    };
+  }
+
+  /** One that is still a member may have got its directory back. */
+  private Optional<MemberId> ifLost(MemberId id) {
+    boolean lost = roster.isLost(id) && raft.configuration().member(id).isEmpty();
+    return lost ? Optional.of(id) : Optional.empty();
+  }
+
   /** Adds the roster's digest to an outgoing message, and an introduction if that is needed. */
   PeerMessage outgoing(RaftEnvelope envelope, int version) {
     boolean introduces = isHandshake(envelope.message()) || !introduced.contains(envelope.to());
@@ -167,7 +205,8 @@ final class AdmissionGate {
       if (roster.contradicts(theirs.own())) {
         events.lostPeer(received.from());
       }
-      boolean known = roster.lists(received.from());
+      // Further directories prove nothing new, and a restart loop would fill the roster with them.
+      boolean known = roster.isLost(received.from());
       store(known ? roster : roster.with(List.of(theirs.own())), () -> respond(received));
     } else if (!roster.sharesGroupWith(theirs)) {
       if (yieldsTo(theirs, received.message() instanceof Message.Heartbeat)) {

@@ -72,9 +72,9 @@ final class LogStore implements AutoCloseable {
 
   private static LogStore open(Disk disk, RaftServerOptions options) {
     try {
-      OwnerMark.claim(disk, options.cluster(), options.id());
-      Optional<Roster> roster = RosterFile.read(disk);
-      roster.ifPresent(stored -> requireLog(disk, stored));
+      Optional<Roster> roster = RosterFile.read(disk, DIRECTORY);
+      boolean marked = OwnerMark.exists(disk);
+      requireOwnLog(disk, roster, marked, options);
       long usual =
           disk instanceof FileDisk
               ? REAL_SEGMENT_BYTES
@@ -89,6 +89,10 @@ final class LogStore implements AutoCloseable {
           options.reuseSegments()
               ? WriteAheadLog.openReusingSegments(disk, DIRECTORY, segments, cacheBytes)
               : WriteAheadLog.openWithCache(disk, DIRECTORY, segments, cacheBytes);
+      if (!marked) {
+        // Only now, so that a mark proves that a log has existed.
+        OwnerMark.write(disk, options.cluster(), options.id());
+      }
       DurableState found = opened.state();
       if (found.equals(DurableState.EMPTY) && !options.founders().voters().isEmpty()) {
         found = initialState(options);
@@ -107,13 +111,27 @@ final class LogStore implements AutoCloseable {
   }
 
   /** Call it before the log is opened, which would begin a new one. */
-  private static void requireLog(Disk disk, Roster roster) {
-    MemberId self = roster.own().member();
-    if (!roster.admitted() && roster.contradicts(roster.own())) {
+  private static void requireOwnLog(
+      Disk disk, Optional<Roster> roster, boolean marked, RaftServerOptions options) {
+    MemberId self = options.id();
+    roster.ifPresent(stored -> requireOwner(stored, self));
+    if (marked) {
+      OwnerMark.verify(disk, options.cluster(), self);
+    }
+    if (roster.filter(one -> !one.admitted() && one.contradicts(one.own())).isPresent()) {
       throw LostLogException.otherDirectory(self);
     }
-    if (roster.admitted() && !WriteAheadLog.exists(disk, DIRECTORY)) {
+    if ((marked || roster.isPresent()) && !WriteAheadLog.exists(disk, DIRECTORY)) {
       throw LostLogException.deleted(self);
+    }
+  }
+
+  /** Throws an {@link IllegalArgumentException} if a roster is that of another member. */
+  static void requireOwner(Roster roster, MemberId self) {
+    if (!roster.own().member().equals(self)) {
+      throw new IllegalArgumentException(
+          "the storage belongs to member %s, not to member %s; use this member's own directory, or an empty one with a new id"
+              .formatted(roster.own().member(), self));
     }
   }
 
@@ -139,7 +157,7 @@ final class LogStore implements AutoCloseable {
     }
     if (durable()) {
       // Also if it is unchanged: after a failed sync, it may have been read from a cache.
-      RosterFile.write(disk, roster);
+      RosterFile.write(disk, DIRECTORY, roster);
     }
     return roster;
   }
@@ -154,7 +172,7 @@ final class LogStore implements AutoCloseable {
     if (durable()) {
       thread.run(() ->
           () -> {
-            RosterFile.write(disk, roster);
+            RosterFile.write(disk, DIRECTORY, roster);
             return done;
           });
     } else {

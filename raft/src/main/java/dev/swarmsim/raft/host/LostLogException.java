@@ -12,7 +12,8 @@ public final class LostLogException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private static final String REPLACE =
-      "remove it from the group, empty its storage and add it under a new id";
+      "remove it from the group, empty its storage and add it under a new id; if the group has no"
+          + " leader for that, force a new cluster from the member with the best log";
   private static final String MOUNT_OR_REPLACE =
       "if its data still exists, as on a volume that is not mounted, start it with that; otherwise "
           + REPLACE;
@@ -26,7 +27,7 @@ public final class LostLogException extends RuntimeException {
   }
 
   static LostLogException deleted(MemberId member) {
-    return lost(member, "it has taken part in the group, but its directory has no raft/log-*.wal");
+    return lost(member, "it has run before, but its directory has no raft/log-*.wal");
   }
 
   static LostLogException earlierRelease(MemberId member, MemberId other) {

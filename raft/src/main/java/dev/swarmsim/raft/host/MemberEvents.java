@@ -232,7 +232,8 @@ final class MemberEvents {
   void foreignPeer(MemberId peer) {
     warn(
         Warning.FOREIGN_PEER,
-        "ignores member %s, whose log belongs to another group of the same name".formatted(peer));
+        "ignores member %s, whose log belongs to another group of the same name; check that both have their own directories, with the file raft/roster"
+            .formatted(peer));
   }
 
   void outdatedPeer(MemberId peer) {

@@ -256,7 +256,7 @@ final class MemberHost
   }
 
   private List<Request> admit(List<Request> batch) {
-    return upgrade.admit(limits.admit(batch));
+    return upgrade.admit(limits.admit(gate.admit(batch)));
   }
 
   /** Fails requests that arrive after the member has stopped. */

@@ -16,18 +16,28 @@ final class OwnerMark {
 
   private OwnerMark() {}
 
+  static boolean exists(Disk disk) {
+    return disk.list(DIRECTORY).contains(NAME);
+  }
+
+  /** Durably marks a disk that has no owner. */
+  static void write(Disk disk, String cluster, MemberId member) {
+    disk.createDirectory(DIRECTORY);
+    byte[] owner = describe(cluster, member).getBytes(StandardCharsets.UTF_8);
+    SmallFile.replace(disk, DIRECTORY, NAME, owner);
+  }
+
+  private static String describe(String cluster, MemberId member) {
+    return "member %s of cluster \"%s\"".formatted(member, cluster);
+  }
+
   /**
-   * Verifies the owner, or durably marks a disk that has none.
+   * Verifies the mark of a disk that has one.
    *
    * @throws IllegalArgumentException if the disk belongs to another member or the file is damaged
    */
-  static void claim(Disk disk, String cluster, MemberId member) {
-    String owner = "member %s of cluster \"%s\"".formatted(member, cluster);
-    if (!disk.list(DIRECTORY).contains(NAME)) {
-      disk.createDirectory(DIRECTORY);
-      SmallFile.replace(disk, DIRECTORY, NAME, owner.getBytes(StandardCharsets.UTF_8));
-      return;
-    }
+  static void verify(Disk disk, String cluster, MemberId member) {
+    String owner = describe(cluster, member);
     String marked = new String(disk.read(PATH), StandardCharsets.UTF_8);
     if (!marked.equals(owner)) {
       throw new IllegalArgumentException(

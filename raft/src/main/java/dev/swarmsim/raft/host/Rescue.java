@@ -7,6 +7,7 @@ import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.HardState;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.Member;
+import dev.swarmsim.raft.admission.Roster;
 import dev.swarmsim.raft.storage.Disk;
 import dev.swarmsim.raft.storage.FileDisk;
 import dev.swarmsim.raft.storage.RosterFile;
@@ -33,7 +34,7 @@ public final class Rescue {
    * @param storage location of the member's log
    * @param self the member, with the address that it will listen on
    * @return position of the new membership entry; all earlier entries count as committed
-   * @throws IllegalArgumentException if the storage is empty or in memory
+   * @throws IllegalArgumentException if the storage is empty, in memory or another member's
    * @throws dev.swarmsim.raft.storage.DiskException on an I/O error, or if the member is running
    * @throws dev.swarmsim.raft.storage.CorruptLogException if the log is corrupt
    */
@@ -74,10 +75,12 @@ public final class Rescue {
             WriteAheadLog.TOOL_CACHE_BYTES);
     try {
       DurableState found = opened.state();
+      Optional<Roster> roster = RosterFile.read(disk, LogStore.DIRECTORY);
+      roster.ifPresent(stored -> LogStore.requireOwner(stored, self.id()));
       // A founder writes the initial membership before it knows whether it is new.
       boolean onlyStarted =
           !LogStore.hasTakenPart(found.hardState().term())
-              && RosterFile.read(disk).filter(roster -> !roster.admitted()).isPresent();
+              && roster.filter(stored -> !stored.admitted()).isPresent();
       if (found.equals(DurableState.EMPTY) || onlyStarted) {
         throw new IllegalArgumentException(
             "found no log of member %s to recover from; check the directory".formatted(self.id()));

@@ -112,6 +112,9 @@ public final class LogDump {
     if (SpareSegments.isName(name)) {
       return "kept for a later segment";
     }
+    if (name.equals(RosterFile.NAME)) {
+      return "ids of the members' directories";
+    }
     if (!SnapshotFile.isName(name)) {
       return name.endsWith(".part") ? "partly received snapshot" : "not part of the log";
     }

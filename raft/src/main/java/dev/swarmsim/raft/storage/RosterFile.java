@@ -8,13 +8,13 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/** A member's {@link Roster} on its disk: the magic "SRO1", a CRC-32C, and a {@code WireRoster}. */
+/**
+ * A member's {@link Roster} on its disk: the magic "SRO1", a CRC-32C, and a {@code WireRoster}. It
+ * lies in the log's directory, so that a copy or a loss of the log includes it.
+ */
 public final class RosterFile {
-  /** Not the log's directory: the file must show that a deleted log has existed. */
-  private static final String DIRECTORY = "owner";
+  static final String NAME = "roster";
 
-  private static final String NAME = "roster";
-  private static final String PATH = DIRECTORY + "/" + NAME;
   private static final int MAGIC = 0x53524F31;
   private static final int HEADER_BYTES = 8;
 
@@ -25,25 +25,26 @@ public final class RosterFile {
    *
    * @throws CorruptLogException if the file is damaged
    */
-  public static Optional<Roster> read(Disk disk) {
-    if (!disk.list(DIRECTORY).contains(NAME)) {
+  public static Optional<Roster> read(Disk disk, String directory) {
+    if (!disk.list(directory).contains(NAME)) {
       return Optional.empty();
     }
-    byte[] file = disk.read(PATH);
+    String path = directory + "/" + NAME;
+    byte[] file = disk.read(path);
     byte[] body = Arrays.copyOfRange(file, Math.min(HEADER_BYTES, file.length), file.length);
     if (!Arrays.equals(file, withHeader(body))) {
-      throw new CorruptLogException(PATH, 0, "the list of the group's directories is damaged");
+      throw new CorruptLogException(path, 0, "the list of the group's directories is damaged");
     }
     try {
       return Optional.of(Roster.fromWire(WireRoster.parseFrom(body)));
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-      throw new CorruptLogException(PATH, HEADER_BYTES, e.getMessage());
+      throw new CorruptLogException(path, HEADER_BYTES, e.getMessage());
     }
   }
 
-  /** Replaces the roster of a disk that has an owner; durable on return. */
-  public static void write(Disk disk, Roster roster) {
-    SmallFile.replace(disk, DIRECTORY, NAME, withHeader(roster.toWire().toByteArray()));
+  /** Replaces the roster beside a log; durable on return. */
+  public static void write(Disk disk, String directory, Roster roster) {
+    SmallFile.replace(disk, directory, NAME, withHeader(roster.toWire().toByteArray()));
   }
 
   private static byte[] withHeader(byte[] body) {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -84,6 +85,38 @@ class LostLogTest {
   }
 
   @Test
+  void copyOfAnotherMembersLogDoesNotStart() throws Exception {
+    found(3);
+    group.stopAll();
+    Files.createDirectory(directory.resolve("copy"));
+    copy("3/raft", "copy/raft");
+
+    var error =
+        assertThrows(IllegalArgumentException.class, () -> group.startOn(TWO, files("copy")));
+
+    assertTrue(error.getMessage().contains("belongs to member 3"), error.getMessage());
+  }
+
+  @Test
+  void lostMemberCannotBeAddedAgain() throws Exception {
+    Member lost = group.found(3, this::files).voters().getLast();
+    commit();
+    // Only the leader is left to reject it, and so is sure to know of the loss.
+    group.stop(TWO);
+    group.stop(THREE);
+    awaitStop(group.startOn(THREE, files("empty")));
+    group.startAgain(TWO);
+    group.change(leader -> new MembershipChange.Remove(THREE));
+
+    var error =
+        assertThrows(
+            ExecutionException.class,
+            () -> group.change(leader -> new MembershipChange.AddVoter(lost)));
+
+    assertTrue(error.getMessage().contains("its id stays taken"), error.getMessage());
+  }
+
+  @Test
   void emptiedJoinerStops() throws Exception {
     found(3);
     Member joiner = group.join(4, files("4"));
@@ -135,14 +168,14 @@ class LostLogTest {
   void memberWithADamagedRosterDoesNotStart() throws Exception {
     found(1);
     group.stopAll();
-    Path roster = directory.resolve("1/owner/roster");
+    Path roster = directory.resolve("1/raft/roster");
     byte[] bytes = Files.readAllBytes(roster);
     bytes[bytes.length - 1] ^= 1;
     Files.write(roster, bytes);
 
     var corrupt = assertThrows(CorruptLogException.class, () -> group.startAgain(ONE));
 
-    assertEquals("owner/roster", corrupt.path());
+    assertEquals("raft/roster", corrupt.path());
   }
 
   @Test

@@ -58,6 +58,24 @@ class MisuseTest {
   }
 
   @Test
+  void storageOfAnotherClusterIsRejected() throws Exception {
+    start(LoopbackPorts.freeAddress()).close();
+    var same = new Member(new MemberId(1), LoopbackPorts.freeAddress(), "");
+    var options = RaftServerOptions.joiner(same, "other", new Storage.Files(directory)).build();
+
+    var error =
+        assertThrows(
+            IllegalArgumentException.class,
+            () -> RaftServer.start(options, new ListMachine()).close());
+
+    assertEquals(
+        "owner/name: the storage belongs to member 1 of cluster \"misuse\", not to member 1 of"
+            + " cluster \"other\"; use this member's own directory, or delete the file if"
+            + " the directory is correct and the file is damaged",
+        error.getMessage());
+  }
+
+  @Test
   void storageOfAnotherMemberIsRejected() throws Exception {
     start(LoopbackPorts.freeAddress()).close();
     var other = new Member(new MemberId(2), LoopbackPorts.freeAddress(), "");
@@ -69,9 +87,8 @@ class MisuseTest {
             () -> RaftServer.start(settings, new ListMachine()).close());
 
     assertEquals(
-        "owner/name: the storage belongs to member 1 of cluster \"misuse\", not to member 2 of"
-            + " cluster \"misuse\"; use this member's own directory, or delete the file if"
-            + " the directory is correct and the file is damaged",
+        "the storage belongs to member 1, not to member 2; use this member's own directory, or an"
+            + " empty one with a new id",
         error.getMessage());
     start(LoopbackPorts.freeAddress()).close();
   }

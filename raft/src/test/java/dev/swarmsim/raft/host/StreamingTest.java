@@ -127,7 +127,9 @@ class StreamingTest {
     server.close();
 
     try (var files = Files.list(directory.resolve("raft"))) {
-      assertEquals(List.of(), files.filter(file -> !file.toString().endsWith(".wal")).toList());
+      assertEquals(
+          List.of(directory.resolve("raft/roster")),
+          files.filter(file -> !file.toString().endsWith(".wal")).toList());
     }
   }
 
