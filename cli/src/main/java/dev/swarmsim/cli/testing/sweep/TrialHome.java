@@ -103,19 +103,19 @@ final class TrialHome {
 
     for (Path entry : FileSnapshot.list(original)) {
       if (!NOT_LINKED.contains(entry.getFileName().toString())) {
-        link(entry);
+        link(entry, clientFiles.placeOf(FileSnapshot.realPath(entry)).orElse(entry));
       }
     }
     // Docker Desktop installs its programs there.
     Path programs = original.resolve(DOCKER, "bin");
     if (Files.isDirectory(programs)) {
-      link(programs);
+      link(programs, programs);
     }
   }
 
-  private void link(Path entry) throws IOException {
+  private void link(Path entry, Path target) throws IOException {
     try {
-      Files.createSymbolicLink(path.resolve(original.relativize(entry)), entry);
+      Files.createSymbolicLink(path.resolve(original.relativize(entry)), target);
     } catch (FileSystemException denied) {
       // Windows allows links only in developer mode. The variables still lead to most tools.
       if (FileSnapshot.IS_UNIX) {

@@ -100,6 +100,7 @@ class TrialHomeTest {
         List.of(".kube/config", ".kube/eu", ".docker/contexts/eu", ".testcontainers.properties")) {
       write(name, "production");
     }
+    Files.createSymbolicLink(home.resolve("shortcut"), Path.of(".kube/config"));
 
     String report = sweep("echo found $(grep -Rl production \"$HOME\" | wc -l)");
 
