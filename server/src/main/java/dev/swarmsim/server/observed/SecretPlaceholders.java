@@ -73,7 +73,12 @@ final class SecretPlaceholders {
               "\\bcurl (?:[^;|&\n]*? )?(?:-u ?|--user[ =])['\"]?[^\\s:]*:",
               "\\bredis-cli (?:[^;|&\n]*? )?-a ['\"]?",
               ":\\$+(?:apr1|2[aby]|[156])\\$+")
-          .map(start -> Pattern.compile(start + "(?!hidden[-:]|[$%{<`])([^\\s'\"\\\\;|&,)]+)"))
+          // The password itself, or the default of a variable in its place.
+          .flatMap(start ->
+              Stream.of(
+                  start + "(?!hidden[-:]|[$%{<`])([^\\s'\"\\\\;|&,)]+)",
+                  start + "\\$\\{\\w+:?-(?!hidden[-:])([^\\s${}]+)"))
+          .map(Pattern::compile)
           .toList();
 
   private static final Pattern DEFAULT_VALUE = Pattern.compile("(\\$\\{(\\w+):?-)([^${}]+)(?=})");

@@ -137,6 +137,7 @@ class SecretFreeScenarioTest {
         "labels: {users: 'me:$$apr1$$otter'}",
         "healthcheck: {test: [CMD, mysqladmin, ping, -potter]}",
         "healthcheck: {test: 'curl -u me:otter localhost'}",
+        "healthcheck: {test: 'redis-cli -a ${RP:-otter} ping'}",
         "healthcheck: {test: 'curl -H \"Authorization: Bearer otter\" localhost'}"
       })
   void secretInASettingOfAServiceIsHidden(String setting) throws ScenarioException {
