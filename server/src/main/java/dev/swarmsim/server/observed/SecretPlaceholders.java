@@ -99,7 +99,8 @@ final class SecretPlaceholders {
   /** In a document that does not parse: a key or an escape, or else, as the group, other text. */
   private static final Pattern BROKEN_PART =
       Pattern.compile(
-          "(?m)^[ \\t-]*+[\\w./-]++:(?!\\S)|\\\\.|([\\p{L}\\p{N}][\\p{L}\\p{N}_+/=.-]*+)");
+          // Ranges, because the browser's regular expressions know no Unicode categories.
+          "(?m)^[ \\t-]*+[\\w./-]++:(?!\\S)|\\\\.|([A-Za-z0-9\u00c0-\ud7ff][\\w\u00c0-\ud7ff+/=.-]*+)");
 
   /** A client's value that is too common to be searched for, such as {@code true} or a path. */
   private static final Pattern COMMON =
