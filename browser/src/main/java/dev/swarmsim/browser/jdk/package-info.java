@@ -11,7 +11,7 @@
  *
  * <ul>
  *   <li>Hash tables iterate in another order, and most of the JDK's exceptions have other messages.
- *   <li>There is no UTF-32.
+ *   <li>There is no UTF-32, and a pattern cannot name the category {@code \p{N}}.
  *   <li>A stack overflow is a {@code RuntimeException}.
  *   <li>Formats ignore the locale. A float with eight digits may print another last digit.
  *   <li>Hexadecimal doubles are rejected, and {@code BigDecimal} accepts "+-1" and ".-1".

@@ -85,7 +85,7 @@ final class TextProbes {
     }
     Pattern pattern = Pattern.compile(literal, Integer.parseInt(fields.getFirst()));
     for (String text : fields.subList(2, fields.size())) {
-      Matcher matcher = pattern.matcher(text);
+      Matcher matcher = pattern.matcher(new CountingText(text));
       // Only the JDK finds an empty match within a surrogate pair.
       Predicate<MatchResult> outsidePair = match -> !text.startsWith("\ude00", match.start());
       p.show(
@@ -101,10 +101,16 @@ final class TextProbes {
     return IntStream.rangeClosed(0, match.groupCount()).mapToObj(match::group).toList();
   }
 
-  /** Counts how often a pattern reads a character of a long text. */
+  /** Counts how often a pattern reads a character, and ends a match that would never end. */
   private static final class CountingText implements CharSequence {
-    private final String text = "some words ".repeat(200);
+    private static final int MAX_READS = 10_000_000;
+
+    private final String text;
     private int reads;
+
+    CountingText(String text) {
+      this.text = text;
+    }
 
     boolean isSearchedInLinearTimeBy(String regex) {
       return !Pattern.compile(regex).matcher(this).find() && reads < 30 * length();
@@ -112,7 +118,9 @@ final class TextProbes {
 
     @Override
     public char charAt(int index) {
-      reads++;
+      if (++reads > MAX_READS) {
+        throw new IllegalStateException("the match does not end");
+      }
       return text.charAt(index);
     }
 
@@ -134,7 +142,12 @@ final class TextProbes {
 
   static void fixed(ProbeProgram p) {
     for (String regex : new String[] {"(?<![\\p{L}'])\\d", "(?<=^x|[,;]|file://)\\w"}) {
-      p.show("look-behind", regex, () -> new CountingText().isSearchedInLinearTimeBy(regex));
+      var text = new CountingText("some words ".repeat(200));
+      p.show("look-behind", regex, () -> text.isSearchedInLinearTimeBy(regex));
+    }
+    for (String regex : new String[] {"(?:-|a*)*+", "(?:-|a*)++", "(?:-|a*){1,9}+"}) {
+      Matcher matcher = Pattern.compile(regex).matcher(new CountingText("a-aab"));
+      p.show("empty repetitions", regex, () -> matcher.lookingAt() ? matcher.group() : null);
     }
     for (int i = 0; i < 0x180; i++) {
       char c = (char) i;

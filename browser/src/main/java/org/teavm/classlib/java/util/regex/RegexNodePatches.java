@@ -34,6 +34,25 @@ final class RegexNodePatches {
     }
   }
 
+  /** TeaVM's {@code (x)*+} loops forever once {@code x} matches an empty text. */
+  @Patch("java.util.regex.PossessiveGroupQuantifierSet")
+  abstract static class PossessiveGroup extends TGroupQuantifierSet {
+    PossessiveGroup() {
+      super(null, null, 0);
+    }
+
+    @Override
+    public int matches(int index, CharSequence text, TMatchResultImpl match) {
+      int end = index;
+      int further = innerSet.matches(end, text, match);
+      while (further > end) {
+        end = further;
+        further = innerSet.matches(end, text, match);
+      }
+      return next.matches(end, text, match);
+    }
+  }
+
   /** TeaVM's {@code \b} looks before the region, and does not agree with {@code \w}. */
   @Patch("java.util.regex.WordBoundary")
   abstract static class AsciiBoundary extends TAbstractSet {
