@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Hides the secrets in all input of one recording that nobody has asked for. Thread-safe.
+ * Hides the secrets in all input of one unrequested recording. Thread-safe.
  *
  * <p>It finds what {@link SecretValues} finds, and also the values of variables and the words of
  * commands and labels, unless they are short or say where something is. A run must take the same
@@ -44,6 +44,7 @@ public final class RecordingSecrets {
               + READS_SECRET
               + ")");
 
+  private final SecretText secrets;
   private final SecretPlaceholders placeholders;
   private final SecretValues values;
 
@@ -57,7 +58,8 @@ public final class RecordingSecrets {
    */
   public RecordingSecrets(Predicate<String> hidesVariable) {
     this.placeholders = new SecretPlaceholders(Optional.of(hidesVariable));
-    this.values = new SecretValues(placeholders);
+    this.secrets = new SecretText(placeholders);
+    this.values = new SecretValues(secrets);
   }
 
   /** Returns the placeholders of all values that were hidden so far. */
@@ -86,12 +88,12 @@ public final class RecordingSecrets {
 
   /** Hides the secrets in a text of any format. */
   public synchronized String text(String text) {
-    return SecretDocument.hideAny(placeholders, text);
+    return SecretDocument.hideAny(secrets, text);
   }
 
   /** Hides the data in a secret of Docker or Kubernetes, or in a patch of one. */
   public synchronized String secretObject(String json) {
-    return new SecretDocument(placeholders, json).hide(SecretScope.SECRET);
+    return new SecretDocument(secrets, json).hide(SecretScope.SECRET);
   }
 
   /** Hides the secrets in a command of a built-in client, and in the files that it reads. */
@@ -110,7 +112,7 @@ public final class RecordingSecrets {
             found -> {
               String line = command(found.group(), Map.of()).line();
               // A part of a script need not parse by itself.
-              return line.isEmpty() ? placeholders.inText(found.group()) : line;
+              return line.isEmpty() ? secrets.inText(found.group()) : line;
             });
     values.findInScript(hidden);
     return hidden;

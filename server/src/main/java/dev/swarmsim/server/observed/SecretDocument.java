@@ -56,6 +56,7 @@ final class SecretDocument {
     LABELS
   }
 
+  private final SecretText secrets;
   private final SecretPlaceholders placeholders;
   private final String text;
   private final List<String> secretFiles = new ArrayList<>();
@@ -68,21 +69,22 @@ final class SecretDocument {
   /** Aliases can lead to a node many times, and in a cycle. */
   private final Set<List<Object>> visited = new HashSet<>();
 
-  SecretDocument(SecretPlaceholders placeholders, String text) {
-    this.placeholders = placeholders;
+  SecretDocument(SecretText secrets, String text) {
+    this.secrets = secrets;
+    this.placeholders = secrets.placeholders();
     this.text = text;
   }
 
   /** Hides the secrets in a text that may or may not be YAML. */
-  static String hideAny(SecretPlaceholders placeholders, String text) {
+  static String hideAny(SecretText secrets, String text) {
     boolean hasSecret = SECRET_KIND.matcher(text).find();
-    var document = new SecretDocument(placeholders, text);
+    var document = new SecretDocument(secrets, text);
     if (isMapping(text) && document.read(SecretScope.PUBLIC)) {
       return document.rewritten();
     } else if (document.isRecordedManifest()) {
       return document.hideParts();
     }
-    return hasSecret ? placeholders.of(text) : placeholders.inText(text);
+    return hasSecret ? secrets.placeholders().of(text) : secrets.inText(text);
   }
 
   /** Returns whether a text begins like a mapping or a list. */
@@ -113,11 +115,11 @@ final class SecretDocument {
   private String hideParts() {
     var hidden = new StringBuilder();
     for (String part : text.split("(?m)^(?=---)", -1)) {
-      var document = new SecretDocument(placeholders, part);
+      var document = new SecretDocument(secrets, part);
       hidden.append(
           document.read(SecretScope.PUBLIC)
               ? document.rewritten()
-              : placeholders.inBrokenDocument(part));
+              : secrets.inBrokenDocument(part));
     }
     return hidden.toString();
   }
@@ -238,8 +240,7 @@ final class SecretDocument {
   private String hideScalar(ScalarNode scalar, String name, SecretScope scope) {
     String hidden = hideValue(name, value(scalar), scope);
     if (scope == SecretScope.COMMAND) {
-      return placeholders.inWords(
-          placeholders.inLogins(beginnings.getOrDefault(scalar, ""), hidden));
+      return secrets.inWords(secrets.inLogins(beginnings.getOrDefault(scalar, ""), hidden));
     } else if (scope != SecretScope.LABELS) {
       return hidden;
     }
@@ -247,37 +248,35 @@ final class SecretDocument {
     // In a list, a label begins with its name.
     int start = name.isEmpty() ? hidden.indexOf('=') + 1 : 0;
     String prefix = hidden.substring(0, start);
-    return prefix + placeholders.ofLabel(name + prefix, hidden.substring(start));
+    return prefix + secrets.ofLabel(name + prefix, hidden.substring(start));
   }
 
   private String hideValue(String name, String value, SecretScope scope) {
-    boolean isPassword = !name.startsWith("-") && placeholders.isPasswordName(name);
+    boolean isPassword = !name.startsWith("-") && secrets.isPasswordName(name);
     if (scope == SecretScope.DATA || (scope == SecretScope.BINARY_DATA && isPassword)) {
       return placeholders.ofBase64(name, value);
     } else if (placeholders.isForRecording()
         && (scope == SecretScope.BINARY_DATA || name.equals("Data"))) {
-      return placeholders.inBase64(value);
+      return secrets.inBase64(value);
     } else if (scope == SecretScope.STRING_DATA) {
       return placeholders.ofKey(name, value);
     } else if (scope == SecretScope.STACK_SECRETS && name.equals("file")) {
       secretFiles.add(value);
       return value;
     } else if (name.endsWith("last-applied-configuration")) {
-      return new SecretDocument(placeholders, value)
+      return new SecretDocument(secrets, value)
           .hide(scope == SecretScope.LABELS ? SecretScope.PUBLIC : scope);
     } else if (isPassword) {
-      return placeholders.ofPassword(value);
+      return secrets.ofPassword(value);
     } else if (name.matches("[^-].*") && value.contains("\n")) {
-      return hideAny(placeholders, value);
+      return hideAny(secrets, value);
     }
     boolean isVariable =
         scope == SecretScope.VARIABLES || name.matches("[A-Z][A-Z0-9]*_[A-Z0-9_]+");
     String hidden =
-        placeholders.inWord(
-            isVariable && name.isEmpty() ? "--env" : name,
-            value,
-            rest -> hideAny(placeholders, rest));
-    return isVariable && !name.isEmpty() ? placeholders.ofVariable(name, hidden) : hidden;
+        secrets.inWord(
+            isVariable && name.isEmpty() ? "--env" : name, value, rest -> hideAny(secrets, rest));
+    return isVariable && !name.isEmpty() ? secrets.ofVariable(name, hidden) : hidden;
   }
 
   private static String value(Node node) {
@@ -325,6 +324,6 @@ final class SecretDocument {
     if (hasSecret && (!replacements.isEmpty() || SECRET_KIND.matcher(between).find())) {
       return between.replaceAll(" *#.*", "");
     }
-    return between.contains("#") ? placeholders.inText(between) : between;
+    return between.contains("#") ? secrets.inText(between) : between;
   }
 }

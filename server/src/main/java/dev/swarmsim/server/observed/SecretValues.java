@@ -36,6 +36,7 @@ public final class SecretValues {
    */
   private record FlaggedWord(String flag, String prefix, String value) {}
 
+  private final SecretText secrets;
   private final SecretPlaceholders placeholders;
 
   /** The files whose whole content is a secret, each with its key in that secret. */
@@ -43,11 +44,12 @@ public final class SecretValues {
 
   /** Creates an instance for a saved session. */
   public SecretValues() {
-    this(new SecretPlaceholders(Optional.empty()));
+    this(new SecretText(new SecretPlaceholders(Optional.empty())));
   }
 
-  SecretValues(SecretPlaceholders placeholders) {
-    this.placeholders = placeholders;
+  SecretValues(SecretText secrets) {
+    this.secrets = secrets;
+    this.placeholders = secrets.placeholders();
   }
 
   /** Returns the mask for the requests of real clients. It uses the same numbers. */
@@ -88,11 +90,10 @@ public final class SecretValues {
     DOCUMENT
         .matcher(script)
         .results()
-        .forEach(found ->
-            SecretDocument.hideAny(placeholders, found.group(found.group(1) == null ? 3 : 1)));
+        .forEach(
+            found -> SecretDocument.hideAny(secrets, found.group(found.group(1) == null ? 3 : 1)));
     // The shell computes a value that begins with a dollar sign, and a password ends with its word.
-    placeholders.inText(
-        script.replaceAll("[= ]\"?[$`]\\S*", "").replaceAll("(?m)^(?=[\\w.-]+=)", "; "));
+    secrets.inText(script.replaceAll("[= ]\"?[$`]\\S*", "").replaceAll("(?m)^(?=[\\w.-]+=)", "; "));
   }
 
   private static Optional<List<FlaggedWord>> parse(String line) {
@@ -145,7 +146,7 @@ public final class SecretValues {
     String outline = outline(words);
     for (String path : files.keySet()) {
       String key = keyOfFile(path, words);
-      if (outline.matches("(secret create|create secret) .*") || placeholders.isPasswordName(key)) {
+      if (outline.matches("(secret create|create secret) .*") || secrets.isPasswordName(key)) {
         secretFiles.put(relative(path), key);
       }
     }
@@ -185,7 +186,7 @@ public final class SecretValues {
 
   /** Hides the secrets in a manifest or a stack file, and notes the files of its secrets. */
   String hideDocument(String text) {
-    var document = new SecretDocument(placeholders, text);
+    var document = new SecretDocument(secrets, text);
     String hidden = document.hide(SecretScope.PUBLIC);
     document.secretFiles().forEach(path -> secretFiles.put(relative(path), ""));
     return hidden;
@@ -195,7 +196,7 @@ public final class SecretValues {
     Optional<String> key = secretKey(path);
     return key.isPresent()
         ? placeholders.ofKey(key.get(), text)
-        : SecretDocument.hideAny(placeholders, text);
+        : SecretDocument.hideAny(secrets, text);
   }
 
   /** A stack file's paths are relative to its directory, and a variable in them can be any text. */
@@ -232,14 +233,14 @@ public final class SecretValues {
             result, Matcher.quoteReplacement(StepQuoting.quote(word.prefix() + hidden)));
       }
     }
-    return placeholders.inLogins("", quoted.appendTail(result).toString());
+    return secrets.inLogins("", quoted.appendTail(result).toString());
   }
 
   private String hideWord(String outline, String flag, String value) {
     if (outline.startsWith("login ") && flag.matches("-p|--password|<<<")) {
       return value.isBlank() ? value : placeholders.of(value.replaceFirst("\\R\\z", ""));
     } else if (outline.startsWith("login ")) {
-      return placeholders.inText(value);
+      return secrets.inText(value);
     } else if (flag.equals("<<<")) {
       return hideInput(outline, value);
     } else if (outline.startsWith("create secret ") && flag.equals("--from-literal")) {
@@ -251,17 +252,17 @@ public final class SecretValues {
       // A file may name a secret too.
       boolean ofSecret =
           outline.matches("(?i)patch (.*[ ,])?(secrets?[ /.,]|\\S*\\.(ya?ml|json) ).*|patch ");
-      return new SecretDocument(placeholders, value)
+      return new SecretDocument(secrets, value)
           .hide(ofSecret ? SecretScope.SECRET : SecretScope.PUBLIC);
     } else if (flag.equals("--from-file") || outline.matches("(service scale|set image) .*")) {
       return value;
     } else if (flag.matches("--mount(-add)?|--selector|--labels")) {
       return Stream.of(value.split(",", -1))
-          .map(field -> placeholders.inText("," + field))
+          .map(field -> secrets.inText("," + field))
           .collect(Collectors.joining())
           .substring(1);
     }
-    return placeholders.inWord(flag, value, rest -> SecretDocument.hideAny(placeholders, rest));
+    return secrets.inWord(flag, value, rest -> SecretDocument.hideAny(secrets, rest));
   }
 
   private String hideInput(String outline, String input) {
@@ -270,6 +271,6 @@ public final class SecretValues {
     }
     return outline.matches("(apply|create|delete|replace|stack) .*")
         ? hideDocument(input)
-        : SecretDocument.hideAny(placeholders, input);
+        : SecretDocument.hideAny(secrets, input);
   }
 }
