@@ -23,7 +23,7 @@ public final class TestTerminal {
       "src/test/resources/dev/swarmsim/cli/mistaken/mistaken.yaml";
 
   static {
-    // An import must not store its key in the home directory of whoever runs the tests.
+    // An import must not store its key in the developer's home directory.
     System.setProperty(
         HashKeys.PROPERTY, Path.of("target", "hash-keys").toAbsolutePath().toString());
   }

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Tests the journal of a served cluster, which nobody has asked for. */
+/** Tests the unrequested journal of a served cluster. */
 class SecretFreeJournalTest {
   private static final String SECRET = "maple-anchor-2207";
 

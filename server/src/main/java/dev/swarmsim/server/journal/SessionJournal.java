@@ -53,8 +53,8 @@ import java.util.concurrent.TimeUnit;
  * <p>The file is locked while it is written, so the session cannot be resumed a second time ({@link
  * #isBeingWritten}). A write error or the size limit stops the recording but not the world. Only
  * the owner can read the file, because request bodies contain the secrets that clients create.
- * Credentials are omitted, except those for simulated registries. A journal that nobody has asked
- * for is begun {@linkplain #withoutSecrets without secrets}.
+ * Credentials are omitted, except those for simulated registries. An unrequested journal is begun
+ * {@linkplain #withoutSecrets without secrets}.
  */
 public final class SessionJournal implements StoredJournal {
 

@@ -4,8 +4,8 @@
  * <p>Start at {@link dev.swarmsim.server.journal.SessionJournal}, which writes the journal in the
  * format of {@link dev.swarmsim.server.session.SessionLine}. {@link
  * dev.swarmsim.server.journal.JournalReader} reads it, and {@link
- * dev.swarmsim.server.journal.SessionTrace} writes the trace beside it. In a journal that nobody
- * has asked for, {@code JournalSecrets} hides the secrets, and {@code JournalRewrite} then corrects
- * its hashes. Replays are in {@code session}. Internal: not a supported API.
+ * dev.swarmsim.server.journal.SessionTrace} writes the trace beside it. In an unrequested journal,
+ * {@code JournalSecrets} hides the secrets, and {@code JournalRewrite} then corrects its hashes.
+ * Replays are in {@code session}. Internal: not a supported API.
  */
 package dev.swarmsim.server.journal;
