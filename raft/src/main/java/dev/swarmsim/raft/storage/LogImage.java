@@ -157,7 +157,9 @@ final class LogImage {
     if (matches && last.index() + 1 < tailIndex) {
       evicted.dropBefore(last.index() + 1);
     } else {
-      remove(0, matches ? (int) (last.index() + 1 - tailIndex) : tail.size());
+      tail.subList(0, matches ? (int) (last.index() + 1 - tailIndex) : tail.size()).clear();
+      // The few entries that remain are cheaper to count than the many old ones.
+      tailBytes = heapBytes(tail);
       evicted.clear();
       tailIndex = last.index() + 1;
     }
@@ -167,19 +169,21 @@ final class LogImage {
 
   private void dropFrom(long index) {
     if (index <= lastIndex()) {
-      remove((int) Math.max(0, index - tailIndex), tail.size());
+      List<Entry> removed = tail.subList((int) Math.max(0, index - tailIndex), tail.size());
+      tailBytes -= heapBytes(removed);
+      removed.clear();
       // A provisional checkpoint repeats entries, which may be evicted.
       evicted.truncateFrom(index);
       tailIndex = Math.min(tailIndex, index);
     }
   }
 
-  private void remove(int from, int to) {
-    List<Entry> removed = tail.subList(from, to);
-    for (int i = 0; i < removed.size(); i++) {
-      tailBytes -= RaftNode.heapBytes(removed.get(i));
+  private static long heapBytes(List<Entry> entries) {
+    long sum = 0;
+    for (int i = 0; i < entries.size(); i++) {
+      sum += RaftNode.heapBytes(entries.get(i));
     }
-    removed.clear();
+    return sum;
   }
 
   private void check(Optional<LogPosition> newSnapshot, List<Entry> entries) {
