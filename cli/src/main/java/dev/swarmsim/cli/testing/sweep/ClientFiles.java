@@ -2,6 +2,7 @@ package dev.swarmsim.cli.testing.sweep;
 
 import java.io.File;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
@@ -19,12 +20,22 @@ final class ClientFiles {
   static final String KUBE = ".kube";
   static final String DOCKER = ".docker";
 
+  private static final String SEPARATORS = "\\s\"'`=,:;<>|&(){}";
+
   /** As the user spells them, and as they really are. An entry comes before its directory. */
   private final SortedMap<Path, Path> places = new TreeMap<>(Comparator.reverseOrder());
+
+  /** A word with a slash. Only the name of the user's home may have a separator. */
+  private final Pattern pathInText;
 
   /** Finds the files by the user's variables. */
   ClientFiles(Map<String, String> user) {
     Path home = TrialHome.ofUser(user);
+    pathInText =
+        Pattern.compile(
+            "(?<![^%1$s])(?:%2$s|[^%1$s/]*+)/(?!/)[^%1$s]*+"
+                .formatted(SEPARATORS, Pattern.quote(home.toString())));
+
     Path kubeconfig = Path.of(KUBE, "config");
     add(home.resolve(KUBE), Path.of(KUBE));
     add(home.resolve(kubeconfig), kubeconfig);
@@ -54,8 +65,10 @@ final class ClientFiles {
   /**
    * Returns an argument or a variable in which these files are those in a run's home. The user's
    * shell has expanded {@code ~/.kube/config} and {@code $KUBECONFIG} before the sweep.
+   *
+   * @param directory where a relative path begins
    */
-  String redirect(String text, Path home) {
+  String redirect(String text, Path directory, Path home) {
     String redirected = text;
     for (Map.Entry<Path, Path> place : places.entrySet()) {
       redirected =
@@ -63,6 +76,23 @@ final class ClientFiles {
               "(?<![\\w.-])" + Pattern.quote(place.getKey().toString()) + "(?![\\w.-])",
               Matcher.quoteReplacement(home.resolve(place.getValue()).toString()));
     }
-    return redirected;
+
+    // Any other path may reach them through a link.
+    return pathInText
+        .matcher(redirected)
+        .replaceAll(found -> {
+          Optional<Path> place = placeOfWord(directory, found.group());
+          return Matcher.quoteReplacement(
+              place.isPresent() ? home.resolve(place.get()).toString() : found.group());
+        });
+  }
+
+  private Optional<Path> placeOfWord(Path directory, String word) {
+    try {
+      Path path = directory.resolve(word);
+      return Files.exists(path) ? placeOf(FileSnapshot.realPath(path)) : Optional.empty();
+    } catch (InvalidPathException noPath) {
+      return Optional.empty();
+    }
   }
 }

@@ -53,7 +53,7 @@ final class ExternalProgram implements Program {
       Path run = cluster.directory().getParent().toRealPath();
       Path copy = directory.of(run);
       TrialHome home = environment.home(cluster);
-      UnaryOperator<String> redirect = text -> directory.redirect(home.redirect(text), run);
+      UnaryOperator<String> redirect = text -> directory.redirect(home.redirect(text, copy), run);
       Map<String, String> variables = environment.prepare(cluster, copy, redirect);
       directory.leadTo(home.path(), run);
       WrapperScripts.install(run, variables);

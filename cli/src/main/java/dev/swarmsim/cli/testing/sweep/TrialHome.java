@@ -8,6 +8,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,9 @@ import java.util.TreeMap;
 final class TrialHome {
   private static final Set<String> NOT_LINKED =
       Set.of(KUBE, DOCKER, ".testcontainers.properties", ".docker-java.properties");
+
+  /** The directories of {@code .docker} that have programs, and no settings. */
+  private static final List<String> DOCKER_PROGRAMS = List.of("bin", "cli-plugins");
 
   /**
    * The variables of tools that store the path of their directory in it, or use that path in the
@@ -106,10 +110,11 @@ final class TrialHome {
         link(entry, clientFiles.placeOf(FileSnapshot.realPath(entry)).orElse(entry));
       }
     }
-    // Docker Desktop installs its programs there.
-    Path programs = original.resolve(DOCKER, "bin");
-    if (Files.isDirectory(programs)) {
-      link(programs, programs);
+    for (String name : DOCKER_PROGRAMS) {
+      Path programs = original.resolve(DOCKER, name);
+      if (Files.isDirectory(programs)) {
+        link(programs, programs);
+      }
     }
   }
 
@@ -134,8 +139,8 @@ final class TrialHome {
   }
 
   /** Returns an argument or a variable in which the user's {@link ClientFiles} are the run's. */
-  String redirect(String text) {
-    return clientFiles.redirect(text, path);
+  String redirect(String text, Path workingDirectory) {
+    return clientFiles.redirect(text, workingDirectory, path);
   }
 
   Path path() {

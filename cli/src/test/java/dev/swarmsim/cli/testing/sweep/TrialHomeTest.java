@@ -22,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TrialHomeTest {
   @TempDir private Path directory;
@@ -95,6 +97,17 @@ class TrialHomeTest {
   }
 
   @Test
+  void pluginOfDockerRunsByALinkToIt() throws IOException {
+    Path plugin = write(".docker/cli-plugins/docker-compose", "echo composed");
+    assertTrue(plugin.toFile().setExecutable(true));
+    Path link = Files.createSymbolicLink(directory.resolve("docker-compose"), plugin);
+
+    String report = sweep("{managers: 1}", "\"$0\"", link.toString());
+
+    assertTrue(report.contains("composed"), report);
+  }
+
+  @Test
   void filesThatNameTheUsersClustersAreAbsent() throws IOException {
     for (String name :
         List.of(".kube/config", ".kube/eu", ".docker/contexts/eu", ".testcontainers.properties")) {
@@ -115,9 +128,35 @@ class TrialHomeTest {
             Map.of("HOME", home.toString(), "KUBECONFIG", other.toString()), Path.of("/run"));
 
     assertEquals(
-        "--file=/run/home/.kube/config", trial.redirect("--file=" + home + "/.kube/config"));
-    assertEquals("/run/home/.kube/config", trial.redirect(other.toString()));
-    assertEquals(home + "/.kubebuilder", trial.redirect(home + "/.kubebuilder"));
+        "--file=/run/home/.kube/config",
+        trial.redirect("--file=" + home + "/.kube/config", directory));
+    assertEquals("/run/home/.kube/config", trial.redirect(other.toString(), directory));
+    assertEquals(home + "/.kubebuilder", trial.redirect(home + "/.kubebuilder", directory));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ~/kc                       | /run/home/.kube/config
+          --kubeconfig=~/kd/config   | --kubeconfig=/run/home/.kube/config
+          ~/project/kc:/usr/bin      | /run/home/.kube/config:/usr/bin
+          cat "../.kube/config" ./kc | cat "/run/home/.kube/config" /run/home/.kube/config
+          ~/project/ a/b kc ./       | ~/project/ a/b kc ./
+          https://example.com/kc     | https://example.com/kc
+          """)
+  void linksAndRelativePathsLeadIntoTheRun(String given, String expected) throws IOException {
+    write(".kube/config", "production");
+    Path project = Files.createDirectory(home.resolve("project"));
+    Files.createSymbolicLink(home.resolve("kc"), Path.of(".kube/config"));
+    Files.createSymbolicLink(home.resolve("kd"), Path.of(".kube"));
+    Files.createSymbolicLink(project.resolve("kc"), Path.of("../kc"));
+    var trial = new TrialHome(Map.of("HOME", home.toString()), Path.of("/run"));
+
+    assertEquals(
+        expected.replace("~", home.toString()),
+        trial.redirect(given.replace("~", home.toString()), project));
   }
 
   @Test
