@@ -11,7 +11,8 @@ final class PublicValues {
 
   private static final Pattern NO_PASSWORD =
       Pattern.compile(
-          "(?i)true|false|yes|no|null|~|\\$+\\{\\w+}|\\$\\(\\w+\\) *|\\$+(?-i:[A-Z]+_[A-Z_]*)"
+          "(?i)true|false|yes|no|null|~|[|>][-+]?|\\$+\\{\\w+}|\\$\\(\\w+\\) *"
+              + "|\\$+(?-i:[A-Z]+_[A-Z_]*)"
               + Passwords.NAME_ENDING);
 
   private static final Pattern PLAIN_WORD =
@@ -43,7 +44,7 @@ final class PublicValues {
     return SWARM_TOKEN.matcher(value).matches() || HiddenValues.isHidden(value);
   }
 
-  /** Returns whether a password is a switch or refers to a variable, so that it must stay. */
+  /** Returns whether a password is only a switch, a variable or the start of a block of YAML. */
   static boolean isNoPassword(String value) {
     return NO_PASSWORD.matcher(value).matches();
   }

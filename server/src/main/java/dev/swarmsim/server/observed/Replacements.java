@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -58,10 +59,16 @@ public record Replacements(Map<String, String> placeholders) {
         for (UnaryOperator<String> form : FORMS) {
           hidden = hidden.replace(form.apply(value), form.apply(placeholder));
         }
+        if (value.contains("\n") && hidden.contains("\n\t")) {
+          // The shell drops the tabs before the lines of a here-document that begins with <<-.
+          String indented = Pattern.quote(value).replace("\n", "\\E\n\t*\\Q");
+          hidden = hidden.replaceAll(indented, Matcher.quoteReplacement(placeholder));
+        }
       } else if (hidden.contains(value)) {
         hidden =
             hidden.replaceAll(
-                "(?m)((?:^|[^\\w-])(?:-\\w)?)" + value + "(?![\\w=-]|\"?:\\s)", "$1" + placeholder);
+                "(?m)((?:^|[^\\w-]|:-)(?:-\\w)?)" + value + "(?![\\w=-]|\"?:\\s)",
+                "$1" + placeholder);
       }
     }
     return hidden;

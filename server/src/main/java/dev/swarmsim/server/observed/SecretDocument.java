@@ -311,7 +311,11 @@ final class SecretDocument {
       result.append(hideComments(new String(points, end, start - end), hasSecret));
       end = scalar.getEndMark().orElseThrow().getIndex();
       String source = new String(points, start, end - start);
-      result.append(replacements.containsKey(scalar) ? replaced(scalar, source) : source);
+      String shown = replacements.containsKey(scalar) ? replaced(scalar, source) : source;
+      if (!shown.equals(source) && !source.contains(scalar.getValue())) {
+        placeholders.noteSpelling(source, shown);
+      }
+      result.append(shown);
     }
     return result + hideComments(new String(points, end, points.length - end), hasSecret);
   }

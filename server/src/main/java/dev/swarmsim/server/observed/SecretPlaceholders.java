@@ -31,6 +31,7 @@ final class SecretPlaceholders {
   private final Map<NamedValue, Integer> numbers = new LinkedHashMap<>();
   private final Set<String> passwords = new HashSet<>();
   private final Map<String, String> sameLengths = new LinkedHashMap<>();
+  private final Map<String, String> spellings = new LinkedHashMap<>();
 
   SecretPlaceholders(Optional<Predicate<String>> recording) {
     this.recording = recording;
@@ -110,7 +111,20 @@ final class SecretPlaceholders {
     return numbers.computeIfAbsent(new NamedValue(name, value), _ -> numbers.size() + 1);
   }
 
-  /** Returns the placeholders of all passwords, and of the clients' values that a text hides. */
+  /**
+   * Notes how a document spells a hidden value and its placeholder. A search for the value itself
+   * would miss one that is indented, folded, escaped or binary.
+   */
+  void noteSpelling(String ofValue, String ofPlaceholder) {
+    if (recording.isEmpty() && !ofValue.isBlank()) {
+      spellings.put(ofValue.strip(), ofPlaceholder.strip());
+    }
+  }
+
+  /**
+   * Returns the placeholders of all passwords and their spellings, and of the clients' values that
+   * a text hides.
+   */
   Map<String, String> byValue(String text) {
     Set<Integer> used =
         OF_CLIENT
@@ -118,7 +132,7 @@ final class SecretPlaceholders {
             .results()
             .map(found -> Integer.valueOf(found.group(1)))
             .collect(Collectors.toSet());
-    var placeholders = new LinkedHashMap<String, String>();
+    var placeholders = new LinkedHashMap<>(spellings);
     numbers.forEach((named, number) -> {
       String value = named.value();
       boolean isPrivate =
@@ -143,7 +157,11 @@ final class SecretPlaceholders {
       ByteString bytes =
           ByteString.copyFrom(Base64.getDecoder().decode(base64.replaceAll("\\R", "")));
       String hidden = ofKey(key, bytes.isValidUtf8() ? bytes.toStringUtf8() : "\0" + base64);
-      return Base64.getEncoder().encodeToString(hidden.getBytes(StandardCharsets.UTF_8));
+      String encoded = Base64.getEncoder().encodeToString(hidden.getBytes(StandardCharsets.UTF_8));
+      if (!bytes.isValidUtf8()) {
+        noteSpelling(base64, encoded);
+      }
+      return encoded;
     } catch (IllegalArgumentException malformed) {
       return of(base64);
     }

@@ -87,11 +87,11 @@ public final class SecretValues {
 
   /** Finds the secrets that a script of the shell assigns or writes, for {@link #hiddenIn}. */
   public void findInScript(String script) {
-    DOCUMENT
-        .matcher(script)
-        .results()
-        .forEach(
-            found -> SecretDocument.hideAny(secrets, found.group(found.group(1) == null ? 3 : 1)));
+    for (MatchResult found : DOCUMENT.matcher(script).results().toList()) {
+      String document = found.group(found.group(1) == null ? 3 : 1);
+      boolean dropsTabs = found.group().startsWith("<<-");
+      SecretDocument.hideAny(secrets, dropsTabs ? document.replaceAll("(?m)^\t+", "") : document);
+    }
     // The shell computes a value that begins with a dollar sign, and a password ends with its word.
     secrets.inText(script.replaceAll("[= ]\"?[$`]\\S*", "").replaceAll("(?m)^(?=[\\w.-]+=)", "; "));
   }

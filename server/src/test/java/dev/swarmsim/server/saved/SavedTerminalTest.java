@@ -13,8 +13,11 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is typed in the terminal becomes the steps of a scenario. */
@@ -107,6 +110,60 @@ stringData: {k: Xy7-very-private}
     assertFalse(actions(hidden).isEmpty());
     assertFalse(hidden.text().contains("Xy7-very-private"), hidden.text());
     assertTrue(session.save(true).text().contains("Xy7-very-private"));
+  }
+
+  /** Combines each way to write a value in YAML with each way to type a manifest. */
+  static Stream<String> typedSecrets() {
+    List<String> values =
+        List.of(
+            "stringData:\n  password: |\n    Xy7one\n    Xy7two\n",
+            "stringData:\n  k: >-\n    Xy7one\n    Xy7two\n",
+            "stringData:\n  k: Xy7one\n    Xy7two\n",
+            "stringData:\n  k: \"Xy7one\\x41Xy7two\"\n",
+            "data:\n  k: /Xy7one+Xy7two//\n",
+            "data:\n  k: |\n    /Xy7one+\n    Xy7two//\n");
+    return values.stream()
+        .map(value -> "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\n" + value)
+        .flatMap(manifest ->
+            Stream.of(
+                "kubectl apply -f - <<'EOF'\n" + manifest + "EOF",
+                "kubectl apply -f - <<-EOF\n" + manifest.replaceAll("(?m)^", "\t") + "\tEOF",
+                "cat > never-applied.yaml <<EOF\n" + manifest + "EOF",
+                "printf %s '" + manifest + "' | kubectl apply -f -",
+                "vi s.yaml|:wq\n" + manifest));
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @MethodSource("typedSecrets")
+  void secretIsHiddenHoweverYamlSpellsIt(String lines) throws ScenarioException {
+    TypedSession session = typed(TypedSession.KUBERNETES, lines.split("\\|(?=:)", -1));
+
+    SavedScenario hidden = session.save(false);
+
+    assertFalse(actions(hidden).isEmpty());
+    assertFalse(hidden.text().contains("Xy7"), hidden.text());
+    assertFalse(hidden.text().matches("(?s).*(exit|differs):.*|.*private value.*"), hidden.text());
+  }
+
+  @Test
+  void secretOfSeveralLinesIsHidden() throws ScenarioException {
+    secretIsHiddenHoweverYamlSpellsIt(typedSecrets().findFirst().orElseThrow());
+  }
+
+  @Test
+  void shortDefaultOfAPasswordIsHidden() throws ScenarioException {
+    String line =
+        """
+        docker stack deploy -c - shop <<'EOF'
+        services: {cache: {image: redis, healthcheck: {test: "redis-cli -a ${RP:-Xy7} ping"}}}
+        EOF
+        """;
+
+    SavedScenario hidden = typed(TypedSession.SWARM, line).save(false);
+
+    assertFalse(actions(hidden).isEmpty());
+    assertFalse(hidden.text().contains("Xy7"), hidden.text());
   }
 
   @Test

@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretFreeScenarioTest {
@@ -78,6 +80,21 @@ class SecretFreeScenarioTest {
       })
   void failureOnValueLengthOrEqualityIsRepeated(String step) throws ScenarioException {
     hidden(scenario(step));
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @MethodSource("dev.swarmsim.server.saved.SavedTerminalTest#typedSecrets")
+  void secretIsHiddenHoweverYamlSpellsIt(String lines) throws ScenarioException {
+    var yaml =
+        new StringBuilder("cluster: {orchestrator: kubernetes, control-planes: 1}\nsteps:\n");
+    for (String line : lines.split("\\|(?=:)", -1)) {
+      yaml.append("  - {at: 10s, shell: ").append(Json.compact(line)).append("}\n");
+    }
+
+    String text = hidden(read(yaml + "  - {at: 15s, kubectl: get nodes, shows: no such node}"));
+
+    assertFalse(text.contains("Xy7"), text);
   }
 
   @Test
