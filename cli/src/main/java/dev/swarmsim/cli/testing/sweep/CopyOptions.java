@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,7 @@ final class CopyOptions {
     var used = new ArrayList<>(paths.absolute);
     used.addAll(paths.relative);
     if (inPlace) {
+      requireNoClientFile(directory, command, environment);
       used.add(directory);
     }
     // Watch the branches of repositories beside the project, so that the report names a commit
@@ -93,6 +95,20 @@ final class CopyOptions {
     Path spelled = directory.resolve(environment.getOrDefault("PWD", ""));
     return new WorkingDirectory(
         real.apply(spelled).equals(directory) ? spelled : directory, files, used, roots);
+  }
+
+  /** Without a copy, a relative path in a script still leads to the user's real cluster. */
+  private static void requireNoClientFile(
+      Path directory, List<String> command, Map<String, String> environment) {
+    var clientFiles = new ClientFiles(environment);
+    var inherited = new HashMap<>(environment);
+    inherited.remove("KUBECONFIG");
+    for (Path path : new NamedPaths(command, inherited, directory).relative) {
+      require(
+          !Files.exists(path) || clientFiles.placeOf(FileSnapshot.realPath(path)).isEmpty(),
+          "with --in-place, %s would lead your program to your real cluster; omit --in-place, or let the program use $KUBECONFIG or $DOCKER_HOST"
+              .formatted(path));
+    }
   }
 
   private static Path projectOf(Path directory) {

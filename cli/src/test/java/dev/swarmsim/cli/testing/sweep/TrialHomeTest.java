@@ -2,6 +2,7 @@ package dev.swarmsim.cli.testing.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,6 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.server.kube.Kubeconfig;
+import dev.swarmsim.server.sweep.SweepException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class TrialHomeTest {
   @TempDir private Path directory;
@@ -157,6 +160,24 @@ class TrialHomeTest {
     assertEquals(
         expected.replace("~", home.toString()),
         trial.redirect(given.replace("~", home.toString()), project));
+  }
+
+  @Test
+  void sweepInPlaceRejectsARelativeLinkToTheKubeconfig() throws IOException {
+    Path project = Files.createDirectory(home.resolve("project")).toRealPath();
+    Files.createSymbolicLink(project.resolve("kc"), write(".kube/config", "production"));
+    Files.writeString(project.resolve("named.sh"), "kubectl --kubeconfig=kc apply -f .");
+    Files.writeString(project.resolve("usual.sh"), "kubectl --kubeconfig=$KUBECONFIG apply -f .");
+    CopyOptions options = CommandLine.populateCommand(new CopyOptions(), "--in-place");
+    Map<String, String> user = Map.of("HOME", home.toString(), "KUBECONFIG", "kc");
+
+    options.open(project, List.of("./usual.sh"), user, directory, 1).close();
+    SweepException error =
+        assertThrows(
+            SweepException.class,
+            () -> options.open(project, List.of("./named.sh"), user, directory, 1));
+
+    assertTrue(error.getMessage().contains(project + "/kc would lead"), error.getMessage());
   }
 
   @Test
