@@ -327,8 +327,7 @@ test("the manual has the site's theme, a list of pages, contents and neighbours"
 
 test("each page of the manual is in its side list, and each link to it arrives", () => {
   const pages = new Map([...files].filter(([path]) => /^manual\/.*\.html$/.test(path)).map(([path, file]) => [path, gunzipSync(file).toString()]));
-  // That page only says where another has moved.
-  assert.deepEqual([...pages.keys()].filter(path => !pages.get(path).includes('aria-current="page"')), ["manual/your-swarm.html"]);
+  assert.deepEqual([...pages.keys()].filter(path => !pages.get(path).includes('aria-current="page"')), []);
   for (const [path, page] of pages) {
     for (const [, href] of page.matchAll(/<a [^>]*href="([^":]+)"/g)) {
       const {pathname, hash} = new URL(href, `file:///${path}`), target = pathname.slice(1);

@@ -76,7 +76,6 @@ class ManualTest {
             .forEach(link -> reached.add(page.resolveSibling(link.group(1)).normalize()));
       }
     }
-    reached.add(docs.resolve("your-swarm.md")); // Only a message of version 0.1.0 leads there.
 
     assertEquals(
         List.of(),

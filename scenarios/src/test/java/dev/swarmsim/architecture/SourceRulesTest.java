@@ -13,6 +13,11 @@ import org.junit.jupiter.api.Test;
 class SourceRulesTest {
   private static final int LONGEST_FILE = 600;
 
+  /** The commits of the releases, after which the tests name the files that they wrote. */
+  private static final List<String> RELEASES =
+      List.of(
+          "70f2199", "6a13389", "078c7a8", "393dc52", "7c0d0f5", "38a71d5", "d5602ce", "9950b02");
+
   @Test
   void everyMainPackageHasAPackageInfo() {
     var silent = new TreeSet<String>();
@@ -63,13 +68,12 @@ class SourceRulesTest {
 
   @Test
   void slowTestsOfAReleasesFilesAreInEverySample() throws IOException {
-    List<String> releases = Files.readAllLines(SourceTree.root().resolve("api/releases.txt"));
     var sampled = new ArrayList<Path>();
 
     for (Path source : SourceTree.javaSources()) {
       String text = Files.readString(source);
       if (text.contains("Tag(\"slow\")")
-          && releases.stream().anyMatch(text::contains)
+          && RELEASES.stream().anyMatch(text::contains)
           && !text.contains("\n@Tag(\"every-sample\")")) {
         sampled.add(source.getFileName());
       }

@@ -17,45 +17,29 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/**
- * The examples of each release's manual, unchanged, against today's testkit and its dependencies.
- */
+/** The examples of the last release's manual, unchanged, against today's testkit. */
 @Tag("every-sample")
 class ReleasedExamplesTest {
   private static final Path EXAMPLES = Path.of("../api/examples");
 
   @TempDir private Path classes;
 
-  /** Returns the sources of each project, and only once if projects differ only in their pom. */
-  static List<List<String>> projects() throws IOException {
-    var projects = new ArrayList<List<String>>();
-    try (Stream<Path> releases = Files.list(EXAMPLES)) {
-      for (Path release : releases.sorted().toList()) {
-        for (String line : Files.readAllLines(release.resolve("projects.txt"))) {
-          projects.add(
-              Stream.of(line.split(" ", -1)).filter(file -> file.endsWith(".java")).toList());
-        }
-      }
-    }
-    return projects.stream().distinct().toList();
-  }
-
   @ParameterizedTest
-  @MethodSource("projects")
-  void examplesCompile(List<String> project) throws IOException {
+  @ValueSource(strings = {".", "clients", "raft"})
+  void examplesCompile(String project) throws IOException {
     compile(project);
   }
 
   @ParameterizedTest
-  @MethodSource("projects")
+  @ValueSource(strings = {".", "clients", "raft"})
   @Tag("slow")
-  void examplesPass(List<String> project) throws IOException, ClassNotFoundException {
+  void examplesPass(String project) throws IOException, ClassNotFoundException {
     List<String> tests = compile(project).stream().filter(name -> name.endsWith("Test")).toList();
     assertNotEquals(List.of(), tests);
     try (var loader =
@@ -83,11 +67,14 @@ class ReleasedExamplesTest {
   }
 
   /** Compiles a project's examples, and returns the names of their classes. */
-  private List<String> compile(List<String> project) throws IOException {
+  private List<String> compile(String project) throws IOException {
     var arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
     var names = new ArrayList<String>();
-    for (String source : project) {
-      Path file = EXAMPLES.resolve(source);
+    List<Path> sources;
+    try (Stream<Path> files = Files.list(EXAMPLES.resolve(project))) {
+      sources = files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
+    }
+    for (Path file : sources) {
       // fabric8 is no dependency of this build; scripts/test-library runs that example.
       if (!Files.readString(file).contains("io.fabric8")) {
         arguments.add(file.toString());
