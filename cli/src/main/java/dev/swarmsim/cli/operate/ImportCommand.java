@@ -12,7 +12,6 @@ import dev.swarmsim.cli.operate.source.ImportRequest;
 import dev.swarmsim.cli.operate.source.Importer;
 import dev.swarmsim.cli.operate.source.SavedInput;
 import dev.swarmsim.cli.operate.swarm.SwarmImporter;
-import dev.swarmsim.cli.output.ReplacedFile;
 import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.cli.text.IoErrorText;
@@ -25,8 +24,8 @@ import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.stored.ReplacedFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -310,9 +309,8 @@ public final class ImportCommand extends CliCommand {
       printData(text, context);
       return;
     }
-    try (ReplacedFile file = ReplacedFile.open(path, true)) {
-      file.write(text.getBytes(StandardCharsets.UTF_8));
-      file.commit();
+    try {
+      ReplacedFile.write(path, true, text);
     } catch (IOException failed) {
       throw usage("cannot write \"" + path + "\": " + IoErrorText.of(failed));
     }

@@ -2,7 +2,6 @@ package dev.swarmsim.cli.recording;
 
 import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.output.OutputDirectory;
-import dev.swarmsim.cli.output.ReplacedFile;
 import dev.swarmsim.cli.report.LogPrinter;
 import dev.swarmsim.cli.report.RunJson;
 import dev.swarmsim.cli.text.IoErrorText;
@@ -11,6 +10,7 @@ import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.record.TraceText;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.stored.ReplacedFile;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,6 +2,7 @@ package dev.swarmsim.server.classroom;
 
 import dev.swarmsim.server.journal.PrivateFiles;
 import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.stored.ReplacedFile;
 import dev.swarmsim.simulator.stored.StoredLines;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -17,7 +18,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +40,6 @@ import java.util.stream.Stream;
 public final class ClassStore implements AutoCloseable {
   private static final String FORMAT = "swarmsim class 1";
   private static final String FILE = "class.jsonl";
-  private static final String PARTIAL = "class.jsonl.partial";
   private static final String LOCK = "class.lock";
   private static final String SWARMS = "swarms";
 
@@ -178,17 +177,16 @@ public final class ClassStore implements AutoCloseable {
 
   /** Writes the present values to a file that only its owner can read, because of the tokens. */
   private void rewrite(Path root) throws IOException {
-    Path partial = root.resolve(PARTIAL);
-    var file = new FileOutputStream(partial.toFile());
-    open.addFirst(file);
-    out = file;
-    PrivateFiles.restrict(partial);
-    write(new JsonObject().put("format", FORMAT));
-    for (Map.Entry<String, Value> entry : values.entrySet()) {
-      write(new JsonObject().put("key", entry.getKey()).put("value", entry.getValue().fields()));
+    try (var file = ReplacedFile.open(root.resolve(FILE), true)) {
+      out = file;
+      write(new JsonObject().put("format", FORMAT));
+      for (Map.Entry<String, Value> entry : values.entrySet()) {
+        write(new JsonObject().put("key", entry.getKey()).put("value", entry.getValue().fields()));
+      }
+      file.commit();
     }
-    file.getFD().sync();
-    Files.move(partial, root.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    out = new FileOutputStream(root.resolve(FILE).toFile(), true);
+    open.addFirst(out);
   }
 
   private void deleteUnusedSwarms() throws IOException {

@@ -12,13 +12,13 @@ import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.stored.ReplacedFile;
 import dev.swarmsim.simulator.stored.StoredLines;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,17 +42,15 @@ final class JournalRewrite {
    * @param late whether time is up; the journal then keeps its hashes, and can still be resumed
    */
   static void run(Path file, RecordingSecrets secrets, BooleanSupplier late) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    try {
-      hideEarlierOccurrences(file, next, secrets);
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    try (var hidden = ReplacedFile.open(file, true);
+        var replayed = ReplacedFile.open(file, true)) {
+      hideEarlierOccurrences(file, hidden.partial(), secrets);
+      hidden.commit();
 
-      recordAgain(JournalReader.read(file), next, late);
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+      recordAgain(JournalReader.read(file), replayed.partial(), late);
+      replayed.commit();
     } catch (SessionException | CancellationException | IllegalArgumentException unplayable) {
       // The journal has no secrets, and a replay says where it differs.
-    } finally {
-      Files.deleteIfExists(next);
     }
   }
 
@@ -68,7 +66,6 @@ final class JournalRewrite {
                     || (secrets.isPassword(value) && value.length() >= MIN_PHRASE_LENGTH));
     try (StoredLines lines = StoredLines.open(file);
         BufferedWriter out = Files.newBufferedWriter(next)) {
-      PrivateFiles.restrict(next);
       for (Optional<StoredLines.Line> line = lines.next();
           line.isPresent() && line.get().state() != StoredLines.State.CUT_OFF;
           line = lines.next()) {

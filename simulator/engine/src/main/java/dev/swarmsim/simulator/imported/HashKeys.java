@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.imported;
 
 import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.stored.ReplacedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 
 /**
@@ -42,9 +42,8 @@ public final class HashKeys {
   /** Stores a key in a file that only its owner can read. */
   public static void store(HiddenValues key) throws IOException {
     if (idOf(key).isEmpty()) {
-      Path partial = Files.createTempFile(Files.createDirectories(directory()), ".partial", "");
-      Files.writeString(partial, key.key() + "\n");
-      Files.move(partial, partial.resolveSibling(digest(key)), StandardCopyOption.ATOMIC_MOVE);
+      Path file = Files.createDirectories(directory()).resolve(digest(key));
+      ReplacedFile.write(file, true, key.key() + "\n");
     }
   }
 

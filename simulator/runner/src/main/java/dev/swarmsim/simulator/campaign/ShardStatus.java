@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.campaign;
 
 import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.stored.ReplacedFile;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -33,10 +33,8 @@ public record ShardStatus(
             .put("runs", runs)
             .put("failures", failures);
     endedBy.ifPresent(reason -> json.put("endedBy", reason.toString()));
-    Path next =
-        Files.writeString(
-            directory.resolve(FILE + ".next"), Checksum.seal(Json.compact(json.build())) + "\n");
-    Files.move(next, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    ReplacedFile.write(
+        directory.resolve(FILE), false, Checksum.seal(Json.compact(json.build())) + "\n");
   }
 
   /** Reads the file beside a results file; empty if it is missing or damaged. */

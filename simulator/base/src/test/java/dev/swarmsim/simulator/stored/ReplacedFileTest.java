@@ -1,4 +1,4 @@
-package dev.swarmsim.cli.output;
+package dev.swarmsim.simulator.stored;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -43,7 +43,7 @@ class ReplacedFileTest {
   @Test
   void linkAndThePermissionsOfItsTargetStay() throws IOException {
     Path old = Files.writeString(directory.resolve("report"), "old");
-    var permissions = PosixFilePermissions.fromString("rw-r-----");
+    var permissions = PosixFilePermissions.fromString("rw-rw--w-");
     Files.setPosixFilePermissions(old, permissions);
     Path link = Files.createSymbolicLink(directory.resolve("link"), old.getFileName());
 
@@ -52,6 +52,26 @@ class ReplacedFileTest {
     assertTrue(Files.isSymbolicLink(link));
     assertEquals("n", Files.readString(old));
     assertEquals(permissions, Files.getPosixFilePermissions(old));
+  }
+
+  @Test
+  void privateFileDropsThePermissionsOfTheOldOne() throws IOException {
+    Path old = Files.writeString(directory.resolve("key"), "old");
+
+    ReplacedFile.write(old, true, "new");
+
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(old)));
+  }
+
+  @Test
+  void newFileHasTheUsualPermissions() throws IOException {
+    Path usual = Files.createFile(directory.resolve("usual"));
+
+    ReplacedFile.write(directory.resolve("report"), false, "new");
+
+    assertEquals(
+        Files.getPosixFilePermissions(usual),
+        Files.getPosixFilePermissions(directory.resolve("report")));
   }
 
   @Test

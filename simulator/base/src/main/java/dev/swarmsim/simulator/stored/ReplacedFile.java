@@ -1,29 +1,30 @@
-package dev.swarmsim.cli.output;
+package dev.swarmsim.simulator.stored;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An output file that replaces its predecessor only in {@link #commit}, so that a failed write or
- * command leaves the old content. The new content goes to a hidden file beside it, which is
- * renamed.
+ * A file that replaces its predecessor only in {@link #commit}, so that a failed write or command
+ * leaves the old content. The new content goes to a hidden file beside it, which is renamed.
  *
  * <p>A symbolic link stays, and its target is replaced. Devices, pipes and descriptors such as
- * {@code /dev/stdout} are written directly. A file that cannot be renamed over, because its
- * directory is read-only or it is a mount point, is overwritten with the complete content.
+ * {@code /dev/stdout} are written directly.
  */
 public final class ReplacedFile extends OutputStream {
   private static final String PARTIAL = ".swarmsim-partial-";
@@ -40,6 +41,14 @@ public final class ReplacedFile extends OutputStream {
   private ReplacedFile(Path target, boolean ownerOnly) {
     this.target = target;
     this.ownerOnly = ownerOnly;
+  }
+
+  /** Replaces a file with a text in UTF-8; see {@link #open}. */
+  public static void write(Path path, boolean ownerOnly, String text) throws IOException {
+    try (ReplacedFile file = open(path, ownerOnly)) {
+      file.write(text.getBytes(StandardCharsets.UTF_8));
+      file.commit();
+    }
   }
 
   /**
@@ -63,7 +72,7 @@ public final class ReplacedFile extends OutputStream {
   }
 
   /** Returns whether a file is the new content that a killed process left behind. */
-  static boolean isPartial(Path file) {
+  public static boolean isPartial(Path file) {
     return file.getFileName().toString().startsWith(PARTIAL);
   }
 
@@ -99,20 +108,34 @@ public final class ReplacedFile extends OutputStream {
   }
 
   private Path createPartial() throws IOException {
-    boolean exists = Files.exists(target);
-    if (exists && !Files.isWritable(target.getParent())) {
-      return Files.createTempFile(PARTIAL, "");
+    Path directory = target.getParent();
+    if (ownerOnly || !target.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      return Files.createTempFile(directory, PARTIAL, "");
     }
-    // A temporary file is private, which an existing target may be too.
-    return ownerOnly || exists
-        ? Files.createTempFile(target.getParent(), PARTIAL, "")
-        : Files.createFile(target.resolveSibling(PARTIAL + UUID.randomUUID()));
+    boolean exists = Files.exists(target);
+    Set<PosixFilePermission> mode =
+        exists
+            ? Files.getPosixFilePermissions(target)
+            : PosixFilePermissions.fromString("rw-rw-rw-");
+    Path file =
+        Files.createTempFile(directory, PARTIAL, "", PosixFilePermissions.asFileAttribute(mode));
+    // The umask applies only to a new file. Some network file systems reject any change of mode.
+    return exists && !Files.getPosixFilePermissions(file).equals(mode)
+        ? Files.setPosixFilePermissions(file, mode)
+        : file;
+  }
+
+  /** Returns the hidden file, for a writer that opens it itself. */
+  public Path partial() throws IOException {
+    if (partial.isEmpty()) {
+      partial = Optional.of(createPartial());
+    }
+    return partial.get();
   }
 
   private OutputStream out() throws IOException {
     if (out.isEmpty()) {
-      partial = Optional.of(createPartial());
-      out = Optional.of(Files.newOutputStream(partial.get()));
+      out = Optional.of(Files.newOutputStream(partial(), StandardOpenOption.APPEND));
     }
     return out.get();
   }
@@ -130,28 +153,11 @@ public final class ReplacedFile extends OutputStream {
   /** Replaces the file with what was written. */
   public void commit() throws IOException {
     out().close();
-    if (partial.isEmpty()) {
-      return;
-    }
-    Path complete = partial.get();
-    try (FileChannel channel = FileChannel.open(complete, StandardOpenOption.WRITE)) {
-      channel.force(false);
-    }
-    boolean exists = Files.exists(target);
-    if (exists
-        && !ownerOnly
-        && target.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(complete, Files.getPosixFilePermissions(target));
-    }
-    try {
-      Files.move(complete, target, StandardCopyOption.ATOMIC_MOVE);
-    } catch (FileSystemException immovable) {
-      if (!exists) {
-        throw immovable;
+    if (partial.isPresent()) {
+      try (FileChannel channel = FileChannel.open(partial.get(), StandardOpenOption.WRITE)) {
+        channel.force(false);
       }
-      try (OutputStream inPlace = Files.newOutputStream(target)) {
-        Files.copy(complete, inPlace);
-      }
+      Files.move(partial.get(), target, StandardCopyOption.ATOMIC_MOVE);
     }
   }
 
