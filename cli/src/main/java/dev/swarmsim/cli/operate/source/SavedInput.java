@@ -189,7 +189,7 @@ public final class SavedInput implements AutoCloseable {
       } else if (!isPiped(path)) {
         try (var in = new BufferedInputStream(Files.newInputStream(path))) {
           if (ArchiveFiles.isCompressed(in) || ArchiveFiles.isArchive(in)) {
-            verifyNamed(path.toString(), in);
+            verifyNamed(path, in);
           }
         }
       }
@@ -198,20 +198,22 @@ public final class SavedInput implements AutoCloseable {
     }
   }
 
-  private void verifyNamed(String name, InputStream raw) throws UnsupportedInputException {
+  private void verifyNamed(Path file, InputStream raw) throws UnsupportedInputException {
+    String name = file.toString();
     try {
       InputStream in = ArchiveFiles.decompressed(raw);
       if (ArchiveFiles.isArchive(in)) {
         ArchiveFiles.read(
-            in,
+            file,
             (entry, modified, content) -> {
               countFile();
               verifyFound(name + "/" + entry, content);
               skipRest(content);
               return true;
             });
+      } else {
+        skipRest(in);
       }
-      skipRest(in);
     } catch (UnsupportedInputException unsupported) {
       throw unsupported;
     } catch (IOException | IllegalArgumentException failed) {
@@ -295,7 +297,7 @@ public final class SavedInput implements AutoCloseable {
       }
       hasArchive = true;
       return !ArchiveFiles.read(
-          in,
+          file,
           (name, modified, content) -> {
             countFile();
             if (inFoundFile(file + "/" + name, modified, content, selected)) {

@@ -1,12 +1,22 @@
 package dev.swarmsim.simulator.archive;
 
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.archivers.zip.ZipMethod;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.apache.commons.compress.compressors.xz.XZUtils;
@@ -85,11 +95,66 @@ public final class ArchiveFiles {
    *
    * @throws IOException also for damage, which may show only after the last entry
    */
-  public static boolean read(InputStream in, FileReceiver receiver) throws IOException {
-    byte[] start = signature(in);
-    return ZipArchiveInputStream.matches(start, start.length)
-        ? CheckedZip.read(in, receiver)
-        : CheckedTar.read(in, receiver);
+  public static boolean read(Path file, FileReceiver receiver) throws IOException {
+    try (var raw = new BufferedInputStream(Files.newInputStream(file))) {
+      boolean compressed = isCompressed(raw);
+      InputStream in = decompressed(raw);
+      byte[] start = signature(in);
+      if (!ZipArchiveInputStream.matches(start, start.length)) {
+        return CheckedTar.read(in, receiver);
+      } else if (compressed) {
+        throw unsupportedZip();
+      }
+      return readZip(file, in, receiver);
+    }
+  }
+
+  /** The library verifies no CRC, and its two readers each miss the loss of the last entries. */
+  private static boolean readZip(Path file, InputStream in, FileReceiver receiver)
+      throws IOException {
+    var zip =
+        new ZipArchiveInputStream(in, "UTF-8", true, true) {
+          // The decoder is an optional library, which swarmsim does not have.
+          @Override
+          protected InputStream createZstdInputStream(InputStream data) throws IOException {
+            throw unsupportedZip();
+          }
+        };
+    int count = 0;
+    for (ZipArchiveEntry entry = zip.getNextEntry(); entry != null; count++) {
+      // The library claims to read xz, and then fails with a NullPointerException.
+      if (!zip.canReadEntryData(entry) || entry.getMethod() == ZipMethod.XZ.getCode()) {
+        throw unsupportedZip();
+      }
+      var content = new CheckedInputStream(zip, new CRC32());
+      if (!receiver.accept(entry.getName(), entry.getLastModifiedDate().toInstant(), content)) {
+        return false;
+      }
+      content.transferTo(OutputStream.nullOutputStream());
+      // A CRC that follows the data is known only after the next entry has been requested.
+      ZipArchiveEntry next = zip.getNextEntry();
+      if (entry.getCrc() != content.getChecksum().getValue()) {
+        throw new IOException("the checksum of " + entry.getName() + " is wrong");
+      }
+      entry = next;
+    }
+    if (count != listedEntries(file)) {
+      throw new IOException("its directory lists other files than it has");
+    }
+    return true;
+  }
+
+  private static int listedEntries(Path file) throws EOFException {
+    try (ZipFile zip = ZipFile.builder().setPath(file).setIgnoreLocalFileHeader(true).get()) {
+      return Collections.list(zip.getEntries()).size();
+    } catch (IOException withoutDirectory) {
+      throw new EOFException();
+    }
+  }
+
+  private static IOException unsupportedZip() {
+    return new UnsupportedInputException(
+        "it is encrypted, or has a rare compression; unpack it, and name the directory");
   }
 
   /** Reads the rest of a stream, which must be zeros. */

@@ -7,6 +7,7 @@
  * same bytes for the same tree. {@link ArchiveFiles} streams a tar or zip archive without keeping
  * it, and verifies its checksums.
  *
- * <p>Owners, modes and times are not kept. No real file is accessed. Internal: not a supported API.
+ * <p>Owners, modes and times are not kept. Only {@code ArchiveFiles} reads real files. Internal:
+ * not a supported API.
  */
 package dev.swarmsim.simulator.archive;

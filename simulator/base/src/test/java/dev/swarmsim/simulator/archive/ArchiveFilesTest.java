@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,12 +20,15 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ArchiveFilesTest {
   private static final List<String> CONTENTS = List.of("replicas: 3", "cpu: 8");
   private static final int SECOND_HEADER = 1024;
+
+  @TempDir private Path directory;
 
   private static byte[] tar() {
     return FileContent.bytes(
@@ -70,15 +73,15 @@ class ArchiveFilesTest {
     };
   }
 
-  private static List<String> read(byte[] archive) throws IOException {
-    InputStream in = ArchiveFiles.decompressed(new ByteArrayInputStream(archive));
+  private List<String> read(byte[] archive) throws IOException {
+    Path file = Files.write(directory.resolve("archive"), archive);
     var contents = new ArrayList<String>();
     ArchiveFiles.read(
-        in, (path, modified, content) -> contents.add(new String(content.readAllBytes(), UTF_8)));
+        file, (path, modified, content) -> contents.add(new String(content.readAllBytes(), UTF_8)));
     return contents;
   }
 
-  private static Optional<List<String>> readUnlessRejected(byte[] archive) {
+  private Optional<List<String>> readUnlessRejected(byte[] archive) {
     try {
       return Optional.of(read(archive));
     } catch (IOException | IllegalArgumentException rejected) {
@@ -128,6 +131,16 @@ class ArchiveFilesTest {
     zip[8] = method;
 
     assertThrows(UnsupportedInputException.class, () -> read(zip));
+  }
+
+  @Test
+  void zipInsideGzipIsUnsupported() throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    try (var gzip = new GZIPOutputStream(bytes)) {
+      gzip.write(zip());
+    }
+
+    assertThrows(UnsupportedInputException.class, () -> read(bytes.toByteArray()));
   }
 
   @Test
