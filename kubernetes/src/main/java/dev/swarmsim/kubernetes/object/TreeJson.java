@@ -2,7 +2,7 @@ package dev.swarmsim.kubernetes.object;
 
 import java.util.List;
 
-/** Writes the values of a {@link Tree} as compact JSON. */
+/** Writes the values of a {@link Tree} as JSON. */
 public final class TreeJson {
   private TreeJson() {}
 
@@ -12,21 +12,46 @@ public final class TreeJson {
     return text.toString();
   }
 
-  /** Appends a value. */
+  /** Like {@link #of}, but escapes {@code < > &}, as Go's {@code encoding/json} does. */
+  public static String escaped(Object value) {
+    return escapeHtml(of(value));
+  }
+
+  /** Like {@link #escaped}, with four spaces for each level and a final line break. */
+  public static String indented(Object value) {
+    var text = new StringBuilder();
+    write(value, text, "\n");
+    return escapeHtml(text.append('\n').toString());
+  }
+
+  private static String escapeHtml(String json) {
+    return json.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026");
+  }
+
+  /** Appends a value without whitespace. */
   public static void write(Object value, StringBuilder text) {
+    write(value, text, "");
+  }
+
+  /** The newline is the line break and indent of this level; empty for compact output. */
+  private static void write(Object value, StringBuilder text, String newline) {
+    String inner = newline.isEmpty() ? "" : newline + "    ";
     switch (value) {
       case null -> text.append("null");
       case Tree.Null none -> text.append("null");
       case String string -> quote(string, text);
       case Tree tree -> {
         text.append('{');
-        tree.forEach((key, inner) -> write(inner, key(key, text)));
-        text.append('}');
+        tree.forEach((key, field) -> {
+          quote(key, separate(text).append(inner));
+          write(field, text.append(inner.isEmpty() ? ":" : ": "), inner);
+        });
+        text.append(tree.isEmpty() ? "" : newline).append('}');
       }
       case List<?> list -> {
         text.append('[');
-        list.forEach(item -> write(item, separate(text)));
-        text.append(']');
+        list.forEach(item -> write(item, separate(text).append(inner), inner));
+        text.append(list.isEmpty() ? "" : newline).append(']');
       }
       default -> text.append(value);
     }

@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.kubectl;
 
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.kubernetes.schema.SchemaField;
 import dev.swarmsim.kubernetes.schema.SchemaType;
-import dev.swarmsim.simulator.kubectl.text.GoJson;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ final class KubectlApply {
   /** Returns a manifest that contains itself as an annotation. */
   static Tree annotated(Tree manifest) {
     return manifest.withAnnotation(
-        LAST_APPLIED, GoJson.compact(manifest.withAnnotation(LAST_APPLIED, null)) + "\n");
+        LAST_APPLIED, TreeJson.escaped(manifest.withAnnotation(LAST_APPLIED, null)) + "\n");
   }
 
   private static CompletableFuture<Void> apply(
@@ -109,7 +109,7 @@ final class KubectlApply {
                     .after(
                         "error when applying patch:\n%s\nto:\n%s\nfor: \"%s\": "
                             .formatted(
-                                GoJson.compact(patch), subject(manifest), manifest.source()))));
+                                TreeJson.escaped(patch), subject(manifest), manifest.source()))));
   }
 
   /** Returns the patch that turns one version of an object into another. */

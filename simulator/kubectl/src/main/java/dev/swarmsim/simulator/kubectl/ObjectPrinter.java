@@ -5,7 +5,6 @@ import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.kubernetes.schema.TreeEncoder;
-import dev.swarmsim.simulator.kubectl.text.GoJson;
 import dev.swarmsim.simulator.kubectl.text.GoYaml;
 import dev.swarmsim.simulator.kubectl.text.JsonPath;
 import dev.swarmsim.simulator.template.GoTemplate;
@@ -74,7 +73,7 @@ final class ObjectPrinter {
     return switch (format) {
       case "name" -> name(object) + "\n";
       case "yaml" -> GoYaml.of(visible(object));
-      case "json" -> GoJson.indented(visible(object));
+      case "json" -> TreeJson.indented(visible(object));
       default -> {
         String template = format.substring("jsonpath=".length());
         try {

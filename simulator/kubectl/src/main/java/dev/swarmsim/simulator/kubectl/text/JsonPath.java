@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kubectl.text;
 
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.kubernetes.object.TreeJson;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -81,7 +82,7 @@ public final class JsonPath {
 
   /** Returns a string as it is, and any other value as JSON. */
   public static String text(Object value) {
-    return value instanceof String string ? string : GoJson.compact(value);
+    return value instanceof String string ? string : TreeJson.escaped(value);
   }
 
   /** Fills a template such as <code>{range .items[*]}{.metadata.name}{"\n"}{end}</code>. */
