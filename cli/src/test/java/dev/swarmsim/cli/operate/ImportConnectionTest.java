@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Assertions;
@@ -186,6 +187,19 @@ class ImportConnectionTest {
     assertEquals(Map.of("A", "1,2", "B", "x=y"), headers("\"A=1,2\", B=x=y"));
     assertThrows(ImportException.class, () -> headers("A"));
     assertThrows(ImportException.class, () -> headers("A=1\r\nB: 2"));
+  }
+
+  @Test
+  void headersAreSentInUtf8() throws IOException {
+    Path request = home.resolve("request");
+
+    withFakeSsh("sed $'/^\\r$/q' > '" + request + "'")
+        .with("DOCKER_CUSTOM_HEADERS", "X-Team= Łódź")
+        .type("import", "-o", "-", "-H", "ssh://box.invalid");
+
+    assertEquals(
+        List.of("Host: api.moby.localhost", "User-Agent: swarmsim-import", "X-Team: Łódź", ""),
+        Files.readAllLines(request).stream().skip(1).toList());
   }
 
   private Map<String, String> headers(String variable) {

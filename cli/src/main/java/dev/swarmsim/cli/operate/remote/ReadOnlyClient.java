@@ -3,17 +3,24 @@ package dev.swarmsim.cli.operate.remote;
 import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.imported.source.EngineQueries;
 import dev.swarmsim.simulator.text.Durations;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpResponseDecoder;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.AsciiString;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,7 +31,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 
 /**
  * HTTP client that can only send GET. It keeps one connection, so ssh authenticates once, and
@@ -37,7 +43,7 @@ public final class ReadOnlyClient implements EngineQueries, Closeable {
   private static final String BROKEN = "the connection closed before the response was complete";
 
   private final DockerHost host;
-  private final String headers;
+  private final HttpHeaders headers = new DefaultHttpHeaders();
   private volatile boolean responded;
   private final long timeoutNanos;
   private final BooleanSupplier interrupted;
@@ -55,10 +61,9 @@ public final class ReadOnlyClient implements EngineQueries, Closeable {
       Map<String, String> headers,
       long timeoutNanos,
       BooleanSupplier interrupted) {
-    this.headers =
-        headers.entrySet().stream()
-            .map(header -> header.getKey() + ": " + header.getValue() + "\r\n")
-            .collect(Collectors.joining());
+    // Netty would write a string in Latin-1.
+    headers.forEach((name, value) ->
+        this.headers.add(name, new AsciiString(value.strip(), StandardCharsets.UTF_8)));
     this.host = host;
     this.timeoutNanos = timeoutNanos;
     this.interrupted = interrupted;
@@ -97,19 +102,15 @@ public final class ReadOnlyClient implements EngineQueries, Closeable {
 
   private Result exchange(String path) throws IOException {
     EngineStream open = stream.isPresent() ? stream.get() : connect();
-    String request =
-        "GET "
-            + host.basePath()
-            + path
-            + " HTTP/1.1\r\nHost: "
-            + host.authority()
-            + "\r\nUser-Agent: swarmsim-import\r\n"
-            + headers
-            + "\r\n";
+    var request =
+        new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, host.basePath() + path);
+    request
+        .headers()
+        .add("Host", host.authority())
+        .add("User-Agent", "swarmsim-import")
+        .add(headers);
     try {
-      open.out().write(request.getBytes(StandardCharsets.UTF_8));
-      open.out().flush();
-      Result result = result(response(open.in()));
+      Result result = result(send(request, open));
       responded = true;
       return result;
     } catch (IOException broken) {
@@ -150,21 +151,27 @@ public final class ReadOnlyClient implements EngineQueries, Closeable {
     }
   }
 
-  private static FullHttpResponse response(InputStream in) throws IOException {
+  private static FullHttpResponse send(HttpRequest request, EngineStream stream)
+      throws IOException {
     var aggregator = new HttpObjectAggregator(MAX_MEBIBYTES << 20);
     aggregator.setMaxCumulationBufferComponents(Integer.MAX_VALUE);
-    var decoder = new EmbeddedChannel(new HttpResponseDecoder(), aggregator);
+    var codec = new EmbeddedChannel(new HttpClientCodec(), aggregator);
+    codec.writeOutbound(request);
+    for (ByteBuf bytes = codec.readOutbound(); bytes != null; bytes = codec.readOutbound()) {
+      bytes.readBytes(stream.out(), bytes.readableBytes()).release();
+    }
+    stream.out().flush();
     byte[] buffer = new byte[BUFFER_BYTES];
     try {
-      while (decoder.inboundMessages().isEmpty()) {
-        int count = in.read(buffer);
+      while (codec.inboundMessages().isEmpty()) {
+        int count = stream.in().read(buffer);
         if (count >= 0) {
-          decoder.writeInbound(Unpooled.copiedBuffer(buffer, 0, count));
-        } else if (!decoder.finish()) {
+          codec.writeInbound(Unpooled.copiedBuffer(buffer, 0, count));
+        } else if (!codec.finish()) {
           throw new IOException(BROKEN);
         }
       }
-      return decoder.readInbound();
+      return codec.readInbound();
     } catch (TooLongFrameException huge) {
       throw new IOException("the response is larger than " + MAX_MEBIBYTES + " MiB", huge);
     } catch (CodecException cut) {
