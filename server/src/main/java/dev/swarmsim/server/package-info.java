@@ -1,6 +1,7 @@
 /**
  * Serves a simulated swarm to real clients. Start at {@link dev.swarmsim.server.EngineServer},
- * which opens the listeners.
+ * which opens the listeners, and {@link dev.swarmsim.server.ServedWorld}, which sets up their
+ * world.
  *
  * <p>A request passes through {@code http} (Netty), {@code session} (the journal) and {@code api}
  * (one Engine API per node) or {@code control} (the control port). {@code live} runs the world in

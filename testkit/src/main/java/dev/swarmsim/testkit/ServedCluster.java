@@ -2,6 +2,7 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.server.EngineServer;
 import dev.swarmsim.server.ListenOptions;
+import dev.swarmsim.server.ServedWorld;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.journal.SessionJournal;
@@ -9,7 +10,6 @@ import dev.swarmsim.server.kube.Kubeconfig;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.server.threads.ThreadedHost;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
@@ -19,7 +19,6 @@ import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.expression.Condition;
-import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.json.Json;
@@ -87,14 +86,13 @@ public final class ServedCluster implements AutoCloseable {
               directory.resolve("session.jsonl"), header, MAX_JOURNAL_BYTES);
       opened.push(journal);
       this.world =
-          SessionWorld.open(
+          ServedWorld.open(
               header,
               scenario,
-              driver.watching(options).watchedBy(journal),
-              EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
+              driver.watching(options),
+              Orchestrators.parser(),
               journal,
-              true,
-              new ThreadedHost());
+              /* drawn= */ true);
       this.live = world.live();
       this.server = EngineServer.open(world, names(), ListenOptions.free());
       this.clientFaults = new ClientFaults(server.network());
@@ -109,10 +107,7 @@ public final class ServedCluster implements AutoCloseable {
             .forEach((node, address) -> apiServers.put(node, url("http", address)));
         Kubeconfig.write(kubeconfig(), apiServers);
       }
-      if (lockstep) {
-        live.runInLockstep();
-      }
-      live.start(System::nanoTime, sinceNanos);
+      ServedWorld.start(world, lockstep, sinceNanos);
     } catch (IOException unwritable) {
       throw closing(opened, new UncheckedIOException("cannot serve the cluster", unwritable));
     } catch (RuntimeException invalid) {
@@ -133,19 +128,17 @@ public final class ServedCluster implements AutoCloseable {
   }
 
   private static SessionHeader header(ScenarioSpec scenario, RunOptions options, boolean lockstep) {
-
-    return new SessionHeader(
+    return SessionHeader.of(
+        // A session has no end, but a scenario file must have one.
+        scenario.but().endsNanos(TimeUnit.MINUTES.toNanos(1)).build(),
         options.seed().orElse(scenario.seed()),
         lockstep
             ? LiveWorld.LOCKSTEP_BEGINS_NANOS
             : Duration.between(VirtualClock.EPOCH, Instant.now()).toNanos(),
         lockstep ? 0 : 1,
-        false,
-        build(),
-        // A session has no end, but a scenario file must have one.
-        ScenarioWriter.write(scenario.but().endsNanos(TimeUnit.MINUTES.toNanos(1)).build()),
-        Optional.of(new SessionHeader.Kubernetes(true))
-            .filter(cloud -> scenario.orchestrator().has(Capability.KUBERNETES_API)));
+        /* steps= */ false,
+        /* cloud= */ true,
+        build());
   }
 
   static Build build() {
@@ -480,14 +473,7 @@ public final class ServedCluster implements AutoCloseable {
       return;
     }
     server.close();
-    live.enter(
-            stage -> {
-              journal.end(stage);
-              live.close();
-              return true;
-            })
-        .exceptionally(stopped -> false)
-        .join();
+    ServedWorld.end(world).exceptionally(_ -> false).join();
     live.close();
     List<String> problems =
         Stream.of(

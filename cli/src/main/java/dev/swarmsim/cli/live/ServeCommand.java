@@ -8,6 +8,7 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.server.EngineServer;
 import dev.swarmsim.server.ListenOptions;
+import dev.swarmsim.server.ServedWorld;
 import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
@@ -30,7 +31,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -179,11 +179,8 @@ public final class ServeCommand extends CliCommand {
       if (stopOnBreach) {
         live.stopAtViolation();
       }
-      if (fresh.isLockstep()) {
-        live.runInLockstep();
-      }
       Optional<Path> replaced = recorder.settle(!notes.isEmpty());
-      live.start(System::nanoTime, sinceNanos);
+      ServedWorld.start(world, fresh.isLockstep(), sinceNanos);
       if (access.isEmpty()) {
         printAddresses(cluster, server);
       } else {
@@ -206,7 +203,7 @@ public final class ServeCommand extends CliCommand {
                 .formatted(live.orchestrator().words().cluster(), command()));
       }
       print("press Ctrl-C to stop");
-      return untilInterrupted(live, world.cluster(), recorder);
+      return untilInterrupted(world, recorder);
     } catch (IOException taken) {
       throw error(taken.getMessage() + "; choose another --port or --control-port");
     } catch (IllegalArgumentException unusable) {
@@ -214,12 +211,13 @@ public final class ServeCommand extends CliCommand {
     }
   }
 
-  private int untilInterrupted(LiveWorld world, SimStage stage, SessionRecording recorder)
+  private int untilInterrupted(SessionWorld world, SessionRecording recorder)
       throws InterruptedException {
-    var warnings = new ServeWarnings(world, stage.beganNanos(), recorder, this::printError);
+    SimStage stage = world.cluster();
+    var warnings = new ServeWarnings(world.live(), stage.beganNanos(), recorder, this::printError);
     while (!context.interrupted().getAsBoolean()) {
       warnings.poll();
-      Throwable failure = world.failure();
+      Throwable failure = world.live().failure();
       if (failure instanceof BrokenInvariantException breach) {
         recorder.failed(stage, breach);
         printError(breach.getMessage());
@@ -231,15 +229,8 @@ public final class ServeCommand extends CliCommand {
       }
       Thread.sleep(POLL_MILLIS);
     }
-    CompletableFuture<?> ended =
-        world.enter(now -> {
-          recorder.end(now);
-          // Stop serving now: later requests would be missing from the recording.
-          world.close();
-          return null;
-        });
     try {
-      ended.get(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+      ServedWorld.end(world).get(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException late) {
       printError("warning: cannot finish the recording: " + late.getMessage());
     }

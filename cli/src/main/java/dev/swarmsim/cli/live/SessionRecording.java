@@ -98,10 +98,9 @@ final class SessionRecording implements AutoCloseable {
     }
   }
 
-  /** Returns the options with the recording observers added. */
+  /** Returns the options with the observer that writes the trace. */
   RunSettings watching(RunSettings options) {
-    RunSettings watched = journal.map(options::watchedBy).orElse(options);
-    return trace.map(watched::watchedBy).orElse(watched);
+    return trace.map(options::watchedBy).orElse(options);
   }
 
   /** Returns the journal that receives every request. */
@@ -117,11 +116,6 @@ final class SessionRecording implements AutoCloseable {
   /** Returns the reason if recording stopped early. */
   Optional<String> stopped() {
     return journal.map(SessionJournal::stopped).filter(reason -> !reason.isEmpty());
-  }
-
-  /** Records a clean shutdown; call it on the world's thread. */
-  void end(SimStage stage) {
-    journal.ifPresent(kept -> kept.end(stage));
   }
 
   /** Records the failure that stopped the simulation. */

@@ -23,7 +23,6 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioParser;
-import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -176,7 +175,8 @@ final class WorldOptions {
               + " the page's menu");
     }
     return Session.fresh(
-        new SessionHeader(
+        SessionHeader.of(
+            scenario,
             seed.orElseGet(scenario::seed),
             lockstep
                 ? LiveWorld.LOCKSTEP_BEGINS_NANOS
@@ -185,10 +185,8 @@ final class WorldOptions {
                     .toNanos(),
             pace,
             steps,
-            Version.build(),
-            ScenarioWriter.write(scenario),
-            Optional.of(new SessionHeader.Kubernetes(!noCloud))
-                .filter(settings -> scenario.orchestrator().has(Capability.KUBERNETES_API))),
+            !noCloud,
+            Version.build()),
         scenario);
   }
 

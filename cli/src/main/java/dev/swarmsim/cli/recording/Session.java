@@ -3,7 +3,7 @@ package dev.swarmsim.cli.recording;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.command.Version;
-import dev.swarmsim.server.EngineServer;
+import dev.swarmsim.server.ServedWorld;
 import dev.swarmsim.server.journal.JournalReader;
 import dev.swarmsim.server.saved.SavedScenario;
 import dev.swarmsim.server.saved.SessionScenario;
@@ -14,7 +14,6 @@ import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.server.threads.ThreadedHost;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
@@ -136,14 +135,7 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
       BooleanSupplier interrupted,
       Consumer<String> notes) {
     SessionWorld world =
-        SessionWorld.open(
-            header(),
-            scenario,
-            options,
-            EngineServer.handlers(scenario.cluster(), reader),
-            journal,
-            true,
-            new ThreadedHost());
+        ServedWorld.open(header(), scenario, options, reader, journal, /* drawn= */ true);
     try {
       RestoreResult relived = world.restore(past, untilNanos, interrupted);
       new SessionBuildNotice(past.header()).notes(relived).forEach(notes);

@@ -1,13 +1,12 @@
 package dev.swarmsim.server.journal;
 
-import dev.swarmsim.server.EngineServer;
+import dev.swarmsim.server.ServedWorld;
 import dev.swarmsim.server.control.TerminalRoutes;
 import dev.swarmsim.server.observed.RecordingSecrets;
 import dev.swarmsim.server.observed.Replacements;
 import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.server.threads.ThreadedHost;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -88,14 +87,13 @@ final class JournalRewrite {
     ScenarioSpec scenario = JournalSecrets.parse(past.header());
     try (var journal = SessionJournal.ofPlaceholders(next, past.header())) {
       SessionWorld world =
-          SessionWorld.open(
+          ServedWorld.open(
               past.header(),
               scenario,
-              RunSettings.DEFAULT.watchedBy(journal),
-              EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
+              RunSettings.DEFAULT,
+              Orchestrators.parser(),
               journal,
-              /* drawn= */ true,
-              new ThreadedHost());
+              /* drawn= */ true);
       try {
         world.restore(past, past.endNanos(), late);
         journal.endLike(past, world.cluster());

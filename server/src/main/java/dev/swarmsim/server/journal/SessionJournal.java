@@ -356,6 +356,7 @@ public final class SessionJournal implements StoredJournal {
   }
 
   /** Records a clean shutdown and stops recording. */
+  @Override
   public void end(SimStage stage) {
     put(TracePosition.of(stage).into(new JsonObject().put("closed", true)).build());
     stop("the session has ended");

@@ -4,9 +4,7 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -106,15 +104,14 @@ public final class Branches {
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Consumer<SessionWorld> setup) {
     var header =
-        new SessionHeader(
+        SessionHeader.of(
+            scenario,
             scenario.seed(),
             playsFromNanos.orElse(main.header().beginsNanos()),
             main.live().speed(),
             playsFromNanos.isPresent(),
-            main.header().build(),
-            ScenarioWriter.write(scenario),
-            Optional.of(new SessionHeader.Kubernetes(true))
-                .filter(settings -> scenario.orchestrator().has(Capability.KUBERNETES_API)));
+            /* cloud= */ true,
+            main.header().build());
     return build(
         header,
         factory(header, scenario, handlerFactory),

@@ -59,6 +59,9 @@ public interface Journal {
    */
   default void disconnected(long number, SimStage stage, Optional<ResponseDigest> streamed) {}
 
+  /** Called at a clean shutdown. */
+  default void end(SimStage stage) {}
+
   /**
    * Starts the recording of a branch of this session; empty if branches are not recorded.
    *

@@ -1,5 +1,8 @@
 package dev.swarmsim.server.session;
 
+import dev.swarmsim.simulator.scenario.Capability;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
@@ -55,6 +58,26 @@ public record SessionHeader(
   public SessionHeader(
       long seed, long beginsNanos, double speed, boolean steps, Build build, String scenario) {
     this(seed, beginsNanos, speed, steps, build, scenario, Optional.empty());
+  }
+
+  /** Returns the header of a new session. Only Kubernetes uses {@code cloud}. */
+  public static SessionHeader of(
+      ScenarioSpec scenario,
+      long seed,
+      long beginsNanos,
+      double speed,
+      boolean steps,
+      boolean cloud,
+      Build build) {
+    boolean kubernetes = scenario.orchestrator().has(Capability.KUBERNETES_API);
+    return new SessionHeader(
+        seed,
+        beginsNanos,
+        speed,
+        steps,
+        build,
+        ScenarioWriter.write(scenario),
+        kubernetes ? Optional.of(new Kubernetes(cloud)) : Optional.empty());
   }
 
   /** Returns a copy with another build. */

@@ -2,7 +2,7 @@ package dev.swarmsim.server.sweep;
 
 import dev.swarmsim.server.BrowserGuard;
 import dev.swarmsim.server.EndpointName;
-import dev.swarmsim.server.EngineServer;
+import dev.swarmsim.server.ServedWorld;
 import dev.swarmsim.server.api.ArchiveUploads;
 import dev.swarmsim.server.client.ApiDialect;
 import dev.swarmsim.server.client.ClientFault;
@@ -25,14 +25,12 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.swarm.EngineDialect;
 import dev.swarmsim.server.swarm.SwarmApiObserver;
-import dev.swarmsim.server.threads.ThreadedHost;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.io.IOException;
@@ -78,28 +76,22 @@ final class SweptCluster implements AutoCloseable {
       throws IOException {
     this.directory = directory;
     this.speaksKubernetes = scenario.orchestrator().has(Capability.KUBERNETES_API);
+    long nowNanos = Duration.between(VirtualClock.EPOCH, Instant.now()).toNanos();
     var header =
-        new SessionHeader(
-            scenario.seed(),
-            Duration.between(VirtualClock.EPOCH, Instant.now()).toNanos(),
-            0,
-            false,
-            build,
-            ScenarioWriter.write(scenario),
-            Optional.of(new SessionHeader.Kubernetes(true)).filter(cloud -> speaksKubernetes));
+        SessionHeader.of(
+            scenario, scenario.seed(), nowNanos, 0, /* steps= */ false, /* cloud= */ true, build);
     this.journal =
         SessionJournal.withoutSecrets(
             directory.resolve("session.jsonl"), header, MAX_JOURNAL_BYTES);
     try {
       this.world =
-          SessionWorld.open(
+          ServedWorld.open(
               header,
               scenario,
-              RunSettings.DEFAULT.watchedBy(journal),
-              EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
+              RunSettings.DEFAULT,
+              Orchestrators.parser(),
               journal,
-              /* drawn= */ false,
-              new ThreadedHost());
+              /* drawn= */ false);
     } catch (RuntimeException invalid) {
       journal.close();
       throw invalid;
@@ -123,8 +115,7 @@ final class SweptCluster implements AutoCloseable {
             new QuorumOutage(live(), world.endpoint(EndpointName.CONTROL)),
             scenario.cluster().managers().count());
     this.server = new HttpServer(Limits.DEFAULT, new ArchiveUploads());
-    live().runInLockstep();
-    live().start(System::nanoTime);
+    ServedWorld.start(world, /* lockstep= */ true, System.nanoTime());
   }
 
   SessionJournal journal() {
@@ -262,14 +253,7 @@ final class SweptCluster implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
-    live()
-        .enter(stage -> {
-          journal.end(stage);
-          live().close();
-          return true;
-        })
-        .exceptionally(stopped -> false)
-        .join();
+    ServedWorld.end(world).exceptionally(_ -> false).join();
     live().close();
     journal.close();
     delete(directory.resolve("tmp"));
