@@ -263,7 +263,8 @@ class LiveDiagramTest {
       assertTrue(
           page.world.live().twin().orElseThrow().comparison().get().spans().stream()
               .anyMatch(span ->
-                  span.subject().equals("node/w1") && span.phase() == KubernetesPhase.NOT_READY));
+                  span.value().subject().equals("node/w1")
+                      && span.value().phase() == KubernetesPhase.NOT_READY));
       assertEquals(List.of(), browser.accessibilityFindings());
       assertEquals(List.of(), browser.problems());
     }

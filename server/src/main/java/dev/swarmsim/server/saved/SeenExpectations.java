@@ -3,7 +3,8 @@ package dev.swarmsim.server.saved;
 import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
 
 import dev.swarmsim.simulator.cluster.NodeStates;
-import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
+import dev.swarmsim.simulator.cluster.meter.Period;
+import dev.swarmsim.simulator.cluster.meter.ShortPeriods.Shortage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Expectations;
@@ -158,7 +159,7 @@ final class SeenExpectations {
   private static List<Expectations.During> shortages(
       StageHistory session, Vocabulary names, long endNanos) {
     var always = new ArrayList<Expectations.During>();
-    for (ShortPeriods.Period period : session.shortages(endNanos)) {
+    for (Period<Shortage> period : session.shortages(endNanos)) {
       long firstNanos = Math.ceilDiv(period.fromNanos(), SECOND_NANOS) * SECOND_NANOS;
       long seconds = Math.ceilDiv(Math.min(endNanos, period.toNanos()) - firstNanos, SECOND_NANOS);
       if (seconds < MIN_SHORTAGE_SECONDS) {
@@ -167,9 +168,13 @@ final class SeenExpectations {
       long margin = Math.min(MAX_MARGIN_SECONDS, (seconds + 1) / 3);
       long fromNanos = firstNanos + margin * SECOND_NANOS;
       long toNanos = firstNanos + (seconds - margin) * SECOND_NANOS;
-      String name = period.workload();
+      String name = period.value().workload();
       names
-          .condition("ready(" + name + ") " + (period.none() ? "== 0" : "< replicas(" + name + ")"))
+          .condition(
+              "ready("
+                  + name
+                  + ") "
+                  + (period.value().none() ? "== 0" : "< replicas(" + name + ")"))
           .ifPresent(that -> always.add(new Expectations.During(fromNanos, toNanos, that, 0)));
     }
     return always;

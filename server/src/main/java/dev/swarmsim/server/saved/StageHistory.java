@@ -3,7 +3,9 @@ package dev.swarmsim.server.saved;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.FaultInjected;
 import dev.swarmsim.simulator.cluster.meter.OutageMeter;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
+import dev.swarmsim.simulator.cluster.meter.ShortPeriods.Shortage;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
@@ -61,7 +63,7 @@ final class StageHistory implements ClusterObserver {
   private final long bootNanos;
   private final long startNanos;
   private final ShortPeriods downtime;
-  private final List<ShortPeriods.Period> shortages = new ArrayList<>();
+  private final List<Period<Shortage>> shortages = new ArrayList<>();
   private long activeNanos;
 
   /** Since when each node is drained or cordoned. */
@@ -136,20 +138,19 @@ final class StageHistory implements ClusterObserver {
     }
   }
 
-  private void addShortage(ShortPeriods.Period period) {
+  private void addShortage(Period<Shortage> period) {
     shortages.add(period);
     if (shortages.size() > MAX_SHORTAGES) {
-      shortages.remove(
-          Collections.min(shortages, Comparator.comparingLong(ShortPeriods.Period::nanos)));
+      shortages.remove(Collections.min(shortages, Comparator.comparingLong(Period::nanos)));
     }
   }
 
   /**
    * Returns the longest periods in which a workload had too few ready, and those that still last.
    */
-  List<ShortPeriods.Period> shortages(long endNanos) {
+  List<Period<Shortage>> shortages(long endNanos) {
     return Stream.concat(shortages.stream(), downtime.lasting(endNanos).stream())
-        .sorted(Comparator.comparingLong(ShortPeriods.Period::fromNanos))
+        .sorted(Comparator.comparingLong(Period::fromNanos))
         .toList();
   }
 

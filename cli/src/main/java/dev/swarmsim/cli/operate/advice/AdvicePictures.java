@@ -2,6 +2,7 @@ package dev.swarmsim.cli.operate.advice;
 
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,22 +68,22 @@ final class AdvicePictures {
   }
 
   private static boolean isDoneLater(Block.Series series) {
-    return Prose.seconds(series.doneNanos()) > Prose.seconds(series.points().getLast().nanos());
+    return Prose.seconds(series.doneNanos()) > Prose.seconds(series.points().getLast().fromNanos());
   }
 
   /** Draws the running tasks in a neutral colour, and above them those that are missing. */
   private static String series(Block.Series series, long endNanos) {
-    List<Block.Point> points = series.points();
-    var range = points.stream().mapToInt(Block.Point::running).summaryStatistics();
-    int first = points.getFirst().running();
+    List<Period<Integer>> points = series.points();
+    var range = points.stream().mapToInt(Period::value).summaryStatistics();
+    int first = points.getFirst().value();
     IntUnaryOperator top =
         running -> CHART_HEIGHT - running * (CHART_HEIGHT - 2) / Math.max(1, range.getMax());
     var line = new StringBuilder("M0 " + CHART_HEIGHT);
     var missing = new StringBuilder();
     for (int i = 0; i < points.size(); i++) {
-      int running = points.get(i).running();
-      long from = i == 0 ? 0 : x(points.get(i).nanos(), endNanos);
-      long to = i + 1 < points.size() ? x(points.get(i + 1).nanos(), endNanos) : CHART_WIDTH;
+      int running = points.get(i).value();
+      long from = i == 0 ? 0 : x(points.get(i).fromNanos(), endNanos);
+      long to = i + 1 < points.size() ? x(points.get(i + 1).fromNanos(), endNanos) : CHART_WIDTH;
       line.append("V%sH%s".formatted(top.applyAsInt(running), to));
       if (running < first) {
         missing.append(
@@ -95,13 +96,13 @@ final class AdvicePictures {
                     top.applyAsInt(running)));
       }
     }
-    String summary = first + " → " + points.getLast().running() + ", fewest " + range.getMin();
+    String summary = first + " → " + points.getLast().value() + ", fewest " + range.getMin();
     String done = "";
     if (isDoneLater(series)) {
       summary +=
           "; steady at %s, done at %s"
               .formatted(
-                  Prose.duration(points.getLast().nanos()), Prose.duration(series.doneNanos()));
+                  Prose.duration(points.getLast().fromNanos()), Prose.duration(series.doneNanos()));
       done =
           "<path class=\"done\" d=\"M%s -3V%s\"/>"
               .formatted(x(series.doneNanos(), endNanos), CHART_HEIGHT + 3);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,10 +16,10 @@ class AdvicePicturesTest {
   private static String chart(long doneSeconds) {
     var points =
         List.of(
-            new Block.Point(0, 2),
-            new Block.Point(0, 0),
-            new Block.Point(5 * SECOND, 1),
-            new Block.Point(10 * SECOND, 2));
+            new Period<>(2, 0, 0),
+            new Period<>(0, 0, 5 * SECOND),
+            new Period<>(1, 5 * SECOND, 10 * SECOND),
+            new Period<>(2, 10 * SECOND));
     return AdvicePictures.draw(
         new Block.Chart(List.of(new Block.Series("web", points, doneSeconds * SECOND))));
   }

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.advice;
 
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
@@ -76,10 +77,7 @@ public sealed interface Block {
    *
    * @param doneNanos when the change is complete, which may be after its last point
    */
-  record Series(String name, List<Point> points, long doneNanos) {}
-
-  /** A number of running tasks, valid until the next point. */
-  record Point(long nanos, int running) {}
+  record Series(String name, List<Period<Integer>> points, long doneNanos) {}
 
   /** Nodes with their tasks. */
   record NodeMap(List<Card> nodes) implements Picture {}

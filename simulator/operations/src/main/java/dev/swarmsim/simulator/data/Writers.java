@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.data;
 
 import dev.swarmsim.simulator.assumption.AssumptionForm;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Observation;
-import dev.swarmsim.simulator.rehearsal.Lifetime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,12 +23,12 @@ public final class Writers {
   private record Place(String node, String id, String path) {}
 
   private record Writer(
-      Lifetime<ReplicaMounts> life,
+      Period<ReplicaMounts> life,
       MountedPaths.Program program,
       MountedPaths.Entry mount,
       boolean certain) {
     Harm.Subject workload() {
-      return life.replica().workload();
+      return life.value().workload();
     }
   }
 
@@ -43,7 +43,7 @@ public final class Writers {
    * @param others supplies those of all other workloads
    */
   public static List<Observation> of(
-      List<Lifetime<ReplicaMounts>> touched,
+      List<Period<ReplicaMounts>> touched,
       Supplier<List<ReplicaMounts>> others,
       UserAssumptions assumptions) {
     var writers = new Writers(assumptions);
@@ -51,10 +51,10 @@ public final class Writers {
     if (writers.byPlace.isEmpty()) {
       return List.of();
     }
-    others.get().forEach(replica -> writers.add(Lifetime.throughout(replica)));
+    others.get().forEach(replica -> writers.add(Period.throughout(replica)));
     var seen = new ArrayList<Observation>();
     for (List<Writer> same : writers.byPlace.values()) {
-      List<Writer> initial = same.stream().filter(one -> one.life().ranAtStart()).toList();
+      List<Writer> initial = same.stream().filter(one -> one.life().heldAtStart()).toList();
       // A new workload that starts with several writers is meant to have them, unless it is a
       // database.
       if (writers.conflicts(initial).isEmpty()
@@ -69,13 +69,11 @@ public final class Writers {
   public static List<Observation> present(
       List<ReplicaMounts> replicas, UserAssumptions assumptions) {
     return of(
-        replicas.stream().map(replica -> new Lifetime<>(replica, 0, Long.MAX_VALUE)).toList(),
-        List::of,
-        assumptions);
+        replicas.stream().map(replica -> new Period<>(replica, 0)).toList(), List::of, assumptions);
   }
 
-  private void add(Lifetime<ReplicaMounts> life) {
-    ReplicaMounts replica = life.replica();
+  private void add(Period<ReplicaMounts> life) {
+    ReplicaMounts replica = life.value();
     var places = new HashSet<Place>();
     for (MountedPaths table : replica.containers()) {
       for (MountedPaths.Entry mount : table.entries()) {

@@ -11,7 +11,7 @@ public final class Pictures {
 
   /** Returns a chart of the services whose running tasks changed, those with a gap first. */
   public static Block.Chart chart(List<? extends ServiceImpact> impacts) {
-    return chart(impacts, impact -> impact.levels().getLast().nanos());
+    return chart(impacts, impact -> impact.levels().getLast().fromNanos());
   }
 
   /** Returns that chart up to the last change of each service, which is the duration of a plan. */

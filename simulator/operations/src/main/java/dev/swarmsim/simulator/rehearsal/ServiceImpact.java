@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.rehearsal;
 
-import dev.swarmsim.simulator.advice.Block;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ public interface ServiceImpact {
   String unit();
 
   /** Returns the number of running tasks over time, from the start of the watch. */
-  List<Block.Point> levels();
+  List<Period<Integer>> levels();
 
   /** Returns the tasks that ran at the start and no longer do. */
   List<?> stopped();
@@ -52,17 +52,17 @@ public interface ServiceImpact {
 
   /** Returns the number of running tasks at the start. */
   default int before() {
-    return levels().getFirst().running();
+    return levels().getFirst().value();
   }
 
   /** Returns the number of running tasks at the end. */
   default int after() {
-    return levels().getLast().running();
+    return levels().getLast().value();
   }
 
   /** Returns the lowest number of running tasks. */
   default int fewest() {
-    return levels().stream().mapToInt(Block.Point::running).min().orElseThrow();
+    return levels().stream().mapToInt(Period::value).min().orElseThrow();
   }
 
   /** Returns whether the service ran at the start and had no running task at some time. */

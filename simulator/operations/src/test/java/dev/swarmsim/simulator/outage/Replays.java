@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.RunTable;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
+import dev.swarmsim.simulator.cluster.meter.ShortPeriods.Shortage;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.outage.KubeEventImport;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
@@ -100,18 +102,18 @@ final class Replays {
 
   /** Returns for each workload the seconds with too few ready, and as "NAME none" with none. */
   static Map<String, Long> downtime(ScenarioRun run) {
-    var periods = new ArrayList<ShortPeriods.Period>();
+    var periods = new ArrayList<Period<Shortage>>();
     var meter = new ShortPeriods(run.stage().cluster(), 0, periods::add);
     while (run.step()) {
       // The meter observes each event.
     }
     periods.addAll(meter.lasting(run.stage().nowNanos()));
     var seconds = new TreeMap<String, Long>();
-    for (ShortPeriods.Period period : periods) {
-      seconds.merge(period.workload(), Prose.seconds(period.nanos()), Long::sum);
+    for (Period<Shortage> period : periods) {
+      seconds.merge(period.value().workload(), Prose.seconds(period.nanos()), Long::sum);
       seconds.merge(
-          period.workload() + " none",
-          period.none() ? Prose.seconds(period.nanos()) : 0,
+          period.value().workload() + " none",
+          period.value().none() ? Prose.seconds(period.nanos()) : 0,
           Long::sum);
     }
     return seconds;

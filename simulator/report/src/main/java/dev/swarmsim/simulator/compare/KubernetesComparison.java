@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.compare;
 
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +21,7 @@ import java.util.Optional;
 public record KubernetesComparison(
     long beganNanos,
     long endNanos,
-    List<PhaseSpan> spans,
+    List<Period<PartPhase>> spans,
     long spansFromNanos,
     List<ComparisonRow> rows,
     long omittedRows,
@@ -81,17 +82,20 @@ public record KubernetesComparison(
     return rows.stream().map(this::json).toList();
   }
 
-  private Map<String, Object> json(PhaseSpan span) {
+  private Map<String, Object> json(Period<PartPhase> span) {
+    PartPhase part = span.value();
     var json =
         new JsonObject()
-            .put("subject", span.subject())
-            .put("phase", span.phase().word())
-            .put("severity", span.phase().severity().name().toLowerCase(Locale.ROOT))
-            .put("rank", span.phase().rank())
-            .put("text", span.text())
+            .put("subject", part.subject())
+            .put("phase", part.phase().word())
+            .put("severity", part.phase().severity().name().toLowerCase(Locale.ROOT))
+            .put("rank", part.phase().rank())
+            .put("text", part.text())
             .put("fromNanos", span.fromNanos() - beganNanos);
-    span.toNanos().ifPresent(to -> json.put("toNanos", to - beganNanos));
-    span.next()
+    if (!span.lasts()) {
+      json.put("toNanos", span.toNanos() - beganNanos);
+    }
+    part.next()
         .ifPresent(
             next -> json.put("next", next.text()).put("nextNanos", next.atNanos() - beganNanos));
     return json.build();

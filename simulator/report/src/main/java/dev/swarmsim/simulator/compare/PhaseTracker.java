@@ -6,6 +6,8 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.table.PodSummary;
+import dev.swarmsim.simulator.cluster.meter.Period;
+import dev.swarmsim.simulator.cluster.meter.PeriodLog;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.PodState;
@@ -49,9 +51,14 @@ final class PhaseTracker {
 
   private final KubeSoftware cluster;
   private final SideRows timeline;
-  private final Map<String, PhaseSpan> current = new TreeMap<>();
-  private final ArrayDeque<PhaseSpan> ended = new ArrayDeque<>();
-  private final Map<String, PhaseSpan> found = new TreeMap<>();
+  private final ArrayDeque<Period<PartPhase>> ended = new ArrayDeque<>();
+  private final PeriodLog<PartPhase> log =
+      new PeriodLog<>(part -> List.of(part.subject(), part.text()), this::addEnded);
+
+  /** The phases of the last poll and of the present one, by subject. */
+  private Map<String, PartPhase> previous = Map.of();
+
+  private Map<String, PartPhase> found = Map.of();
 
   /** The restarts of each workload's pods at the last poll; looked up only. */
   private final Map<String, Long> restarts = new HashMap<>();
@@ -69,7 +76,8 @@ final class PhaseTracker {
   /** Reads the cluster, and starts and ends phases. */
   void poll() {
     long now = cluster.nowNanos();
-    found.clear();
+    previous = found;
+    found = new TreeMap<>();
     controlPlane();
     cluster.objects().all(ApiKind.NODE).forEach(this::node);
     cluster.objects().all(ApiKind.DEPLOYMENT).forEach(this::rollout);
@@ -77,44 +85,26 @@ final class PhaseTracker {
         .filter(Pods::isActive)
         .collect(Collectors.groupingBy(PodHost::workload, TreeMap::new, Collectors.toList()))
         .forEach(this::pods);
-    for (PhaseSpan old : List.copyOf(current.values())) {
-      PhaseSpan next = found.get(old.subject());
-      boolean lingers =
-          next == null
-              && (old.phase() == KubernetesPhase.RECOVERED
-                  || old.phase() == KubernetesPhase.RESTARTED)
-              && now - old.fromNanos() < NOTICE_NANOS;
-      if (!lingers && (next == null || !next.text().equals(old.text()))) {
-        end(old, now);
+    for (Period<PartPhase> span : log.lasting()) {
+      String subject = span.value().subject();
+      if (was(subject, KubernetesPhase.RECOVERED, KubernetesPhase.RESTARTED)
+          && now - span.fromNanos() < NOTICE_NANOS) {
+        found.putIfAbsent(subject, span.value());
       }
     }
-    found.values().forEach(this::enter);
-  }
-
-  private void end(PhaseSpan span, long now) {
-    current.remove(span.subject());
-    ended.add(span.endedAt(now));
-    if (ended.size() > MAX_ENDED_SPANS) {
-      spansFromNanos = ended.remove().toNanos().orElseThrow();
+    for (PartPhase part : found.values()) {
+      // The timeline reports leaders and the quorum itself.
+      if (log.find(part).isEmpty() && part.phase().severity() != KubernetesPhase.Severity.OUTAGE) {
+        timeline.event(now, part.text());
+      }
     }
+    log.setAll(found.values(), now);
   }
 
-  private void enter(PhaseSpan span) {
-    PhaseSpan same = current.get(span.subject());
-    current.put(
-        span.subject(),
-        same == null
-            ? span
-            : new PhaseSpan(
-                span.subject(),
-                span.phase(),
-                span.text(),
-                same.fromNanos(),
-                span.toNanos(),
-                span.next()));
-    // The timeline reports leaders and the quorum itself.
-    if (same == null && span.phase().severity() != KubernetesPhase.Severity.OUTAGE) {
-      timeline.event(span.fromNanos(), span.text());
+  private void addEnded(Period<PartPhase> span) {
+    ended.add(span);
+    if (ended.size() > MAX_ENDED_SPANS) {
+      spansFromNanos = ended.remove().toNanos();
     }
   }
 
@@ -126,17 +116,15 @@ final class PhaseTracker {
       String subject, KubernetesPhase phase, String text, String next, OptionalLong nextNanos) {
     found.put(
         subject,
-        new PhaseSpan(
+        new PartPhase(
             subject,
             phase,
             text,
-            cluster.nowNanos(),
-            OptionalLong.empty(),
-            nextNanos.stream().mapToObj(nanos -> new PhaseSpan.Next(next, nanos)).findFirst()));
+            nextNanos.stream().mapToObj(nanos -> new PartPhase.Next(next, nanos)).findFirst()));
   }
 
   private boolean was(String subject, KubernetesPhase... phases) {
-    return current.containsKey(subject) && List.of(phases).contains(current.get(subject).phase());
+    return previous.containsKey(subject) && List.of(phases).contains(previous.get(subject).phase());
   }
 
   private void controlPlane() {
@@ -290,13 +278,13 @@ final class PhaseTracker {
 
   /** Returns whether no phase is about to end or to change. */
   boolean isSettled() {
-    return current.values().stream()
-        .noneMatch(span -> span.next().isPresent() || PASSING.contains(span.phase()));
+    return found.values().stream()
+        .noneMatch(part -> part.next().isPresent() || PASSING.contains(part.phase()));
   }
 
-  List<PhaseSpan> spans() {
-    return Stream.concat(ended.stream(), current.values().stream())
-        .sorted(Comparator.comparingLong(PhaseSpan::fromNanos))
+  List<Period<PartPhase>> spans() {
+    return Stream.concat(ended.stream(), log.lasting().stream())
+        .sorted(Comparator.comparingLong(Period::fromNanos))
         .toList();
   }
 

@@ -53,8 +53,8 @@ class TwinTest {
 
   private static List<KubernetesPhase> phases(KubernetesComparison comparison, String subject) {
     return comparison.spans().stream()
-        .filter(span -> span.subject().equals(subject))
-        .map(PhaseSpan::phase)
+        .filter(span -> span.value().subject().equals(subject))
+        .map(span -> span.value().phase())
         .toList();
   }
 
@@ -205,8 +205,8 @@ class TwinTest {
   private static List<List<String>> lost(KubernetesComparison comparison) {
     return List.of(
         comparison.spans().stream()
-            .filter(span -> span.phase() == KubernetesPhase.UNNOTICED)
-            .map(span -> span.subject().replace("node/", ""))
+            .filter(span -> span.value().phase() == KubernetesPhase.UNNOTICED)
+            .map(span -> span.value().subject().replace("node/", ""))
             .distinct()
             .sorted()
             .toList(),
@@ -250,7 +250,8 @@ class TwinTest {
     assertTrue(
         comparison.spans().stream()
             .anyMatch(span ->
-                span.phase() == KubernetesPhase.ETCD_ELECTION && span.fromNanos() >= 60 * SECOND));
+                span.value().phase() == KubernetesPhase.ETCD_ELECTION
+                    && span.fromNanos() >= 60 * SECOND));
   }
 
   @Test

@@ -6,6 +6,8 @@ import dev.swarmsim.simulator.cluster.OutageComparison;
 import dev.swarmsim.simulator.cluster.WorkloadEvent;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.cluster.meter.OutageMeter;
+import dev.swarmsim.simulator.cluster.meter.Period;
+import dev.swarmsim.simulator.cluster.meter.PeriodLog;
 import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
 import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.scenario.SeenEffect;
@@ -33,11 +35,9 @@ final class SeenWatch {
   private final SeenEventWatch events;
   private final FaultAim aim;
   private final BooleanSupplier formed;
-
-  /** When writes have last stopped; empty while they work. */
-  private Optional<Long> blockedSinceNanos = Optional.empty();
-
   private long withoutWritesNanos;
+  private final PeriodLog<String> outages =
+      new PeriodLog<>(period -> withoutWritesNanos += period.nanos());
 
   /**
    * What a whole run has shown.
@@ -108,9 +108,7 @@ final class SeenWatch {
   }
 
   private void countWrites(boolean blocked) {
-    blockedSinceNanos.ifPresent(since -> withoutWritesNanos += stage.nowNanos() - since);
-
-    blockedSinceNanos = blocked ? Optional.of(stage.nowNanos()) : Optional.empty();
+    outages.set("writes", blocked, stage.nowNanos());
   }
 
   /** Rounds to whole seconds. What has happened takes at least one. */
@@ -123,8 +121,8 @@ final class SeenWatch {
     return Math.max(Long.signum(nanos), (nanos + SECOND_NANOS / 2) / SECOND_NANOS) * SECOND_NANOS;
   }
 
-  private void count(ShortPeriods.Period period, boolean lasts) {
-    String name = period.workload();
+  private void count(Period<ShortPeriods.Shortage> period, boolean lasts) {
+    String name = period.value().workload();
     OutageComparison.Shortage sum =
         shortages.getOrDefault(name, new OutageComparison.Shortage(name, 0, 0, false));
     shortages.put(
@@ -132,7 +130,7 @@ final class SeenWatch {
         new OutageComparison.Shortage(
             name,
             sum.shortNanos() + period.nanos(),
-            sum.downNanos() + (period.none() ? period.nanos() : 0),
+            sum.downNanos() + (period.value().none() ? period.nanos() : 0),
             lasts));
     if (period.fromNanos() == 0) {
       failingAtStart.add(name);
@@ -142,8 +140,8 @@ final class SeenWatch {
   /** Call it once, when the run has reached its end. */
   Observed close() {
     downtime.lasting(stage.nowNanos()).forEach(period -> count(period, true));
+    countWrites(false);
     boolean blocked = !stage.facts().writable();
-    countWrites(blocked);
     List<OutageComparison.Row> rows =
         effects.stream()
             .map(effect -> new OutageComparison.Row(effect.real, effect.nearestNanos))

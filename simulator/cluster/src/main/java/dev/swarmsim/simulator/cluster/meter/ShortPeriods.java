@@ -4,54 +4,37 @@ import dev.swarmsim.simulator.cluster.ReplicaCount;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Turns the meter's readings into the periods in which workloads have too few ready replicas. */
 public final class ShortPeriods {
   /**
-   * A period in which a workload has too few ready replicas. Its times count from the boot.
+   * A workload that has too few ready replicas.
    *
-   * @param none true if the workload had no ready replica, false if it had some but too few
+   * @param none true if it has no ready replica, false if it has some
    */
-  public record Period(String workload, long fromNanos, long toNanos, boolean none) {
-    public long nanos() {
-      return toNanos - fromNanos;
-    }
+  public record Shortage(String workload, boolean none) {}
 
-    private Period until(long nanos) {
-      return new Period(workload, fromNanos, Math.max(fromNanos, nanos), none);
-    }
-  }
-
-  private final Consumer<Period> ended;
-  private final Map<String, Period> open = new TreeMap<>();
+  private final PeriodLog<Shortage> log;
 
   /**
-   * @param ended receives each period at its end
+   * @param ended receives each period at its end. Its times count from the boot
    */
-  public ShortPeriods(SimCluster cluster, long bootNanos, Consumer<Period> ended) {
-    this.ended = ended;
+  public ShortPeriods(SimCluster cluster, long bootNanos, Consumer<Period<Shortage>> ended) {
+    this.log = new PeriodLog<>(ended);
     OutageMeter.watchReplicas(
-        cluster, counts -> read(counts, cluster.view().nowNanos() - bootNanos));
+        cluster, counts -> log.setAll(shortages(counts), cluster.view().nowNanos() - bootNanos));
   }
 
-  private void read(Map<String, ReplicaCount> counts, long nowNanos) {
-    for (Period period : List.copyOf(open.values())) {
-      ReplicaCount count = counts.get(period.workload());
-      if (count == null || !count.isShort() || period.none() != (count.ready() == 0)) {
-        ended.accept(open.remove(period.workload()).until(nowNanos));
-      }
-    }
-    counts.forEach((name, count) -> {
-      if (count.isShort()) {
-        open.putIfAbsent(name, new Period(name, nowNanos, nowNanos, count.ready() == 0));
-      }
-    });
+  private static List<Shortage> shortages(Map<String, ReplicaCount> counts) {
+    return counts.entrySet().stream()
+        .filter(one -> one.getValue().isShort())
+        .map(one -> new Shortage(one.getKey(), one.getValue().ready() == 0))
+        .toList();
   }
 
   /** Returns the periods that have not ended, cut off at {@code endNanos}. */
-  public List<Period> lasting(long endNanos) {
-    return open.values().stream().map(period -> period.until(endNanos)).toList();
+  public List<Period<Shortage>> lasting(long endNanos) {
+    return log.lasting().stream().map(period -> period.until(endNanos)).toList();
   }
 }

@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.data.DataComparison;
 import dev.swarmsim.simulator.data.MountBacking;
 import dev.swarmsim.simulator.data.MountedPaths;
@@ -13,7 +14,6 @@ import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.kube.rehearsal.KubeState;
 import dev.swarmsim.simulator.kube.rehearsal.KubeWorkload;
 import dev.swarmsim.simulator.kube.rehearsal.WorkloadImpact;
-import dev.swarmsim.simulator.rehearsal.Lifetime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -44,7 +44,7 @@ public record KubeData(KubeState state, UserAssumptions assumptions) {
   public List<Observation> until(KubeState later, List<WorkloadImpact> impacts) {
     var next = new KubeData(later, assumptions);
     var seen = new ArrayList<Observation>();
-    var lifetimes = new ArrayList<Lifetime<ReplicaMounts>>();
+    var lifetimes = new ArrayList<Period<ReplicaMounts>>();
     var touched = new HashSet<KubeWorkload>();
     for (WorkloadImpact impact : impacts) {
       KubeWorkload workload = impact.workload();

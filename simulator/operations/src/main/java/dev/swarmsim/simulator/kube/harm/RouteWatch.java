@@ -7,6 +7,8 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.proxy.NetworkPolicies;
 import dev.swarmsim.kubernetes.proxy.ServiceRoutes;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.meter.Period;
+import dev.swarmsim.simulator.cluster.meter.PeriodLog;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.HarmCause;
 import dev.swarmsim.simulator.harm.Observation;
@@ -79,7 +81,7 @@ public final class RouteWatch {
                 new Harm.Subject("service", gauge.old.key()),
                 gauge.behind,
                 gauge.failedNanos,
-                Harm.Reason.of(HarmCause.ENDPOINTS, gauge.longestReason)));
+                Harm.Reason.of(HarmCause.ENDPOINTS, gauge.longest.value())));
       }
     }
     return gaps;
@@ -91,15 +93,10 @@ public final class RouteWatch {
     private final List<Tree> ports;
     private final StrayEnds strays;
     private final Set<Harm.Subject> behind;
-
-    /** Why requests fail now, since when they have failed, and since when for this reason. */
-    private Optional<String> reason = Optional.empty();
-
-    private long sinceNanos;
-    private long reasonSinceNanos;
+    private final PeriodLog<String> outages = new PeriodLog<>(_ -> "any reason", this::outageEnded);
+    private final PeriodLog<String> reasons = new PeriodLog<>(this::reasonEnded);
     private long failedNanos;
-    private long longestNanos;
-    private String longestReason = "";
+    private Period<String> longest = new Period<>("", 0, 0);
 
     Gauge(Tree old) {
       this.old = old;
@@ -111,22 +108,17 @@ public final class RouteWatch {
     }
 
     void sample(long nowNanos) {
-      Optional<String> next = failure();
-      if (next.equals(reason)) {
-        return;
-      } else if (reason.isEmpty()) {
-        sinceNanos = nowNanos;
-      } else {
-        if (nowNanos - reasonSinceNanos > longestNanos) {
-          longestNanos = nowNanos - reasonSinceNanos;
-          longestReason = reason.get();
-        }
-        if (next.isEmpty() && nowNanos - sinceNanos >= MIN_GAP_NANOS) {
-          failedNanos += nowNanos - sinceNanos;
-        }
-      }
-      reason = next;
-      reasonSinceNanos = nowNanos;
+      List<String> reason = failure().stream().toList();
+      outages.setAll(reason, nowNanos);
+      reasons.setAll(reason, nowNanos);
+    }
+
+    private void outageEnded(Period<String> outage) {
+      failedNanos += outage.nanos() >= MIN_GAP_NANOS ? outage.nanos() : 0;
+    }
+
+    private void reasonEnded(Period<String> reason) {
+      longest = reason.nanos() > longest.nanos() ? reason : longest;
     }
 
     private Optional<String> failure() {

@@ -1,8 +1,7 @@
 package dev.swarmsim.simulator.kube.rehearsal;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.rehearsal.Lifetime;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.rehearsal.ServiceImpact;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
@@ -17,10 +16,10 @@ import java.util.Map;
  */
 public record WorkloadImpact(
     KubeWorkload workload,
-    List<Block.Point> levels,
+    List<Period<Integer>> levels,
     List<Tree> stopped,
     List<Tree> started,
-    List<Lifetime<Tree>> lifetimes,
+    List<Period<Tree>> lifetimes,
     int failed,
     long gapNanos,
     long durationNanos)

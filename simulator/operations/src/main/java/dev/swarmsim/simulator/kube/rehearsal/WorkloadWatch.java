@@ -2,9 +2,8 @@ package dev.swarmsim.simulator.kube.rehearsal;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
+import dev.swarmsim.simulator.cluster.meter.ReplicaGauge;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
-import dev.swarmsim.simulator.rehearsal.LevelLog;
-import dev.swarmsim.simulator.rehearsal.RunningReplicas;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,7 +74,7 @@ public final class WorkloadWatch {
    */
   public List<WorkloadImpact> impacts() {
     return gauges.values().stream()
-        .filter(gauge -> gauge.log.changedNanos() > 0)
+        .filter(gauge -> gauge.ready.changedNanos() > 0)
         .map(PodGauge::impact)
         .sorted(Comparator.comparing(WorkloadImpact::workload))
         .toList();
@@ -158,7 +157,7 @@ public final class WorkloadWatch {
   void machinesChanged(long nowNanos) {
     for (PodGauge gauge : gauges.values()) {
       if (gauge.ready.stopIf(pod -> !probe.runs(pod), nowNanos)) {
-        gauge.sample(nowNanos);
+        gauge.ready.sample(nowNanos);
       }
     }
   }
@@ -166,15 +165,13 @@ public final class WorkloadWatch {
   /** The measurements of one workload. Pods are kept by uid. */
   private final class PodGauge {
     private final KubeWorkload workload;
-    private final RunningReplicas<Tree> ready;
+    private final ReplicaGauge<Tree> ready;
     private final Map<String, Tree> created = new LinkedHashMap<>();
-    private final LevelLog log;
     private int failed;
 
     PodGauge(KubeWorkload workload, List<Tree> pods) {
       this.workload = workload;
-      this.ready = new RunningReplicas<>(pods, Tree::uid);
-      this.log = new LevelLog(pods.size());
+      this.ready = new ReplicaGauge<>(pods, Tree::uid, startNanos);
     }
 
     void apply(CommittedChange change) {
@@ -186,25 +183,20 @@ public final class WorkloadWatch {
       boolean differs =
           ready.update(pod, !change.after().isEmpty() && probe.serves(pod), change.timeNanos());
       if (differs || change.before().isEmpty() || change.after().isEmpty()) {
-        sample(change.timeNanos());
+        ready.sample(change.timeNanos());
       }
-    }
-
-    void sample(long nowNanos) {
-
-      log.sample(nowNanos - startNanos, ready.size());
     }
 
     WorkloadImpact impact() {
       return new WorkloadImpact(
           workload,
-          log.levels(),
+          ready.levels(),
           ready.stopped(),
           ready.started(),
           ready.lifetimes(),
           failed,
-          log.gapNanos(),
-          log.changedNanos());
+          ready.gapNanos(),
+          ready.changedNanos());
     }
   }
 }

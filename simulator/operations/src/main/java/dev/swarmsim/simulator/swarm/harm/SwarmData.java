@@ -8,6 +8,7 @@ import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.container.Templates;
 import dev.swarmsim.simulator.data.DataComparison;
 import dev.swarmsim.simulator.data.DataRoles;
@@ -20,7 +21,6 @@ import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.harm.Judge;
 import dev.swarmsim.simulator.harm.Observation;
 import dev.swarmsim.simulator.imported.PublicParts;
-import dev.swarmsim.simulator.rehearsal.Lifetime;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.SwarmState;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ public record SwarmData(SwarmState state) {
   /** Returns what the steps after this state have done to data. */
   List<Observation> after(List<Impact> impacts) {
     var seen = new ArrayList<Observation>();
-    var lifetimes = new ArrayList<Lifetime<ReplicaMounts>>();
+    var lifetimes = new ArrayList<Period<ReplicaMounts>>();
     var touched = new HashSet<String>();
     for (Impact impact : impacts) {
       touched.add(impact.service().getId());

@@ -3,8 +3,7 @@ package dev.swarmsim.simulator.swarm.rehearsal;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.rehearsal.Lifetime;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.rehearsal.ServiceImpact;
 import java.util.List;
 
@@ -21,10 +20,10 @@ import java.util.List;
  */
 public record Impact(
     Service service,
-    List<Block.Point> levels,
+    List<Period<Integer>> levels,
     List<Task> stopped,
     List<Task> started,
-    List<Lifetime<Task>> lifetimes,
+    List<Period<Task>> lifetimes,
     int failed,
     long gapNanos,
     long durationNanos)

@@ -9,8 +9,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.StoreCommit;
-import dev.swarmsim.simulator.rehearsal.LevelLog;
-import dev.swarmsim.simulator.rehearsal.RunningReplicas;
+import dev.swarmsim.simulator.cluster.meter.ReplicaGauge;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -42,7 +41,7 @@ public final class ImpactWatch {
   /** Returns the impact so far on each service that changed or whose tasks did, by name. */
   public List<Impact> impacts() {
     return gauges.values().stream()
-        .filter(gauge -> gauge.log.changedNanos() > 0)
+        .filter(gauge -> gauge.running.changedNanos() > 0)
         .map(Gauge::impact)
         .sorted(Comparator.comparing(Impact::name, NaturalOrder.INSTANCE))
         .toList();
@@ -83,7 +82,7 @@ public final class ImpactWatch {
         markedDown.putIfAbsent(node.getId(), commit.timeNanos());
       }
     }
-    touched.forEach(gauge -> gauge.sample(commit.timeNanos() - startNanos));
+    touched.forEach(gauge -> gauge.running.sample(commit.timeNanos()));
   }
 
   private static boolean isDown(Node node) {
@@ -94,22 +93,20 @@ public final class ImpactWatch {
   void machinesChanged(long nowNanos) {
     for (Gauge gauge : gauges.values()) {
       if (gauge.running.stopIf(counts.negate(), nowNanos)) {
-        gauge.sample(nowNanos - startNanos);
+        gauge.running.sample(nowNanos);
       }
     }
   }
 
   /** The measurements of one service. */
   private final class Gauge {
-    private final RunningReplicas<Task> running;
-    private final LevelLog log;
+    private final ReplicaGauge<Task> running;
     private Service service;
     private int failed;
 
     Gauge(Service service, List<Task> tasks) {
       this.service = service;
-      this.running = new RunningReplicas<>(tasks, Task::getId);
-      this.log = new LevelLog(tasks.size());
+      this.running = new ReplicaGauge<>(tasks, Task::getId, startNanos);
     }
 
     void apply(StoreEvent<Task> event, long nowNanos) {
@@ -120,20 +117,16 @@ public final class ImpactWatch {
       }
     }
 
-    void sample(long nanos) {
-      log.sample(nanos, running.size());
-    }
-
     Impact impact() {
       return new Impact(
           service,
-          log.levels(),
+          running.levels(),
           running.stopped(),
           running.started(),
           running.lifetimes(),
           failed,
-          log.gapNanos(),
-          log.changedNanos());
+          running.gapNanos(),
+          running.changedNanos());
     }
   }
 }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
@@ -27,8 +27,7 @@ class KubeRehearsalTest {
         TestClusters.open(TestClusters.cluster(TestClusters.deployment("web", 1, "100m", "")));
     WorkloadWatch watch = run.watch();
     assertTrue(run.drain(nodeOfWeb(run)).finished());
-    assertEquals(
-        List.of(1, 0, 1), watch.impact(WEB).levels().stream().map(Block.Point::running).toList());
+    assertEquals(List.of(1, 0, 1), watch.impact(WEB).levels().stream().map(Period::value).toList());
     assertEquals(run.traceHash(), ScenarioRun.run(run.scenario(), RunSettings.DEFAULT).traceHash());
   }
 
