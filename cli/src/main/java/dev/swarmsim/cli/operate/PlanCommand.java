@@ -22,6 +22,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.swarm.plan.PlannedCommand;
+import dev.swarmsim.simulator.text.SecretRules;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,10 +63,6 @@ public final class PlanCommand extends AssumingCommand {
       Pattern.compile("(-[RA]*f=?|--filename(?:=|$))(.*)", Pattern.DOTALL);
 
   private static final String STANDARD_INPUT = "standard-input.yaml";
-  private static final Pattern PRIVATE_OPTION =
-      Pattern.compile(
-          "-[a-z]*[el].*|--(env(-add)?|args|entrypoint|health-cmd|[a-z-]*label(-add)?|[a-z-]*opt|mount(-add)?|token)(=.*)?|.*-opt=.*|<<<",
-          Pattern.DOTALL);
 
   @Parameters(
       paramLabel = "STACK | -- COMMAND",
@@ -290,7 +287,8 @@ public final class PlanCommand extends AssumingCommand {
     boolean createsService = Collections.indexOfSubList(typed, List.of("service", "create")) == 0;
     return withValues
         || typed.getFirst().equals("node")
-        || (!createsService && typed.stream().noneMatch(PRIVATE_OPTION.asMatchPredicate()));
+        || (!createsService
+            && typed.stream().noneMatch(SecretRules.PRIVATE_DOCKER_WORD.asMatchPredicate()));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.swarmsim.server.observed;
 
 import dev.swarmsim.simulator.container.utility.Utilities;
 import dev.swarmsim.simulator.imported.ValueMask;
+import dev.swarmsim.simulator.text.SecretRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,17 +29,6 @@ record CommandOutline(BinaryOperator<String> placeholders) implements ValueMask 
       Set.of("while", "until", "do", "done", "if", "then", "elif", "else", "fi", "!", "exec");
   private static final Set<String> BUILTINS =
       Set.of(":", "break", "continue", "exit", "export", "set", "wait");
-
-  /** Arguments that stay readable for every program. */
-  private static final Pattern PLAIN =
-      Pattern.compile(
-          "-([a-zA-Z]|[efkLOqrsSuvxz]{2,4})?-?|--(fail|no-verbose|quiet|silent|spider|(timeout|tries)=\\d\\d?)"
-              + "|[12]?>(>|&[12])?|]|/dev/null|infinity|localhost|127\\.0\\.0\\.1");
-
-  /** A number, with the word before it that makes it a time, an exit code or a port. */
-  private static final Pattern NUMBER =
-      Pattern.compile(
-          "((.*/)?sleep|exit|-[mTw]|localhost|127\\.0\\.0\\.1) \\d{1,9}(\\.\\d{1,3})?[smhd]?");
 
   private static final Pattern ASSIGNMENT = Pattern.compile("[A-Z_]+=[^=].*");
   private static final Pattern LOCAL_URL =
@@ -110,7 +100,8 @@ record CommandOutline(BinaryOperator<String> placeholders) implements ValueMask 
 
   private Optional<String> argument(String program, String previous, String word) {
     Matcher url = LOCAL_URL.matcher(word);
-    if (PLAIN.matcher(word).matches() || NUMBER.matcher(previous + " " + word).matches()) {
+    if (SecretRules.PLAIN_ARGUMENT.matcher(word).matches()
+        || SecretRules.PLAIN_NUMBER.matcher(previous + " " + word).matches()) {
       return Optional.of(word);
     } else if (program.equals("export") && ASSIGNMENT.matcher(word).matches()) {
       String[] pair = word.split("=", 2);

@@ -6,6 +6,7 @@ import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
+import dev.swarmsim.simulator.text.SecretRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,22 +28,9 @@ import java.util.regex.Pattern;
  * ones.
  */
 public final class RecordingSecrets {
-  /** A value that may also be the name of a service, an image, a path or a number. */
-  private static final Pattern NAME_LIKE =
-      Pattern.compile("(?s).{0,5}|\\d{1,9}|[A-Z]?[a-z/]++(?:[-_./][a-z]++)*+/?");
-
   /** One command of a script. */
   private static final Pattern COMMAND =
       Pattern.compile("(?s)(?:'[^']*+'|\"(?:[^\"\\\\]|\\\\.)*+\"|\\\\.|[^;&|\n'\"])++");
-
-  private static final Pattern READS_SECRET = Pattern.compile("secret +create|docker +login");
-
-  /** A word that is piped into a command that reads a secret. */
-  private static final Pattern PIPED =
-      Pattern.compile(
-          "(?:echo|printf) +(?:(?:-n|['\"]?%s\\S*) +)?+(['\"]?)([^|;\n]+?)\\1 *\\|[^|;\n]*(?:"
-              + READS_SECRET
-              + ")");
 
   private final SecretText secrets;
   private final SecretPlaceholders placeholders;
@@ -69,12 +57,14 @@ public final class RecordingSecrets {
 
   /** Like {@link #all}, without the values whose text may mean something else in other places. */
   public Replacements unmistakable() {
-    return all().only(value -> !NAME_LIKE.matcher(value).matches());
+    return all().only(value -> !SecretRules.NAME_LIKE.matcher(value).matches());
   }
 
   /** Returns the replacements for a message or a log, which nothing has to run. */
   public Replacements forProse() {
-    return all().forProse().only(value -> isPassword(value) || !NAME_LIKE.matcher(value).matches());
+    return all()
+        .forProse()
+        .only(value -> isPassword(value) || !SecretRules.NAME_LIKE.matcher(value).matches());
   }
 
   /** Returns whether a value was found as a secret or a password, and not only in a variable. */
@@ -104,7 +94,11 @@ public final class RecordingSecrets {
   /** Hides the secrets in lines of the shell, as far as their text shows which words those are. */
   public synchronized String script(String script) {
     String hidden = replace(SecretValues.DOCUMENT, script, found -> document(script, found));
-    hidden = replace(PIPED, hidden, found -> withGroup(found, 2, placeholders.of(found.group(2))));
+    hidden =
+        replace(
+            SecretRules.PIPED_SECRET,
+            hidden,
+            found -> withGroup(found, 2, placeholders.of(found.group(2))));
     hidden =
         replace(
             COMMAND,
@@ -123,7 +117,9 @@ public final class RecordingSecrets {
     String command = script.substring(script.lastIndexOf('\n', found.start()) + 1, found.start());
     String content = found.group(group);
     return withGroup(
-        found, group, READS_SECRET.matcher(command).find() ? password(content) : text(content));
+        found,
+        group,
+        SecretRules.READS_SECRET.matcher(command).find() ? password(content) : text(content));
   }
 
   private static String withGroup(MatchResult found, int group, String replacement) {

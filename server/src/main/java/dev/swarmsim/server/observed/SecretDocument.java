@@ -1,6 +1,6 @@
 package dev.swarmsim.server.observed;
 
-import dev.swarmsim.simulator.scenario.commandline.Passwords;
+import dev.swarmsim.simulator.text.SecretRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,11 +21,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** Replaces the secret values in one text of YAML or JSON, and keeps its layout. */
 final class SecretDocument {
-  /** Text that is hidden as a whole if it does not parse. */
-  static final Pattern SUSPECT =
-      Pattern.compile("(?i)secret|login|://\\S*@|PRIVATE KEY|" + Passwords.NAME_ENDING);
 
-  private static final Pattern SECRET_KIND = Pattern.compile("kind\\W{1,8}Secret\\b");
   private static final Pattern MAPPING_START =
       Pattern.compile("(?:\\s|#.*|---|- )*+(?:[{\\[]|[\\w\"'./-]++:\\s)");
 
@@ -77,7 +73,7 @@ final class SecretDocument {
 
   /** Hides the secrets in a text that may or may not be YAML. */
   static String hideAny(SecretText secrets, String text) {
-    boolean hasSecret = SECRET_KIND.matcher(text).find();
+    boolean hasSecret = SecretRules.SECRET_MANIFEST.matcher(text).find();
     var document = new SecretDocument(secrets, text);
     if (isMapping(text) && document.read(SecretScope.PUBLIC)) {
       return document.rewritten();
@@ -99,7 +95,7 @@ final class SecretDocument {
     } else if (scope == SecretScope.PUBLIC && isRecordedManifest()) {
       return hideParts();
     }
-    return scope == SecretScope.SECRET || SUSPECT.matcher(text).find()
+    return scope == SecretScope.SECRET || SecretRules.SUSPECT.matcher(text).find()
         ? placeholders.of(text)
         : text;
   }
@@ -185,7 +181,10 @@ final class SecretDocument {
     // A merge key may supply the kind.
     String kind =
         fields.getOrDefault(
-            "kind", fields.containsKey("<<") && SECRET_KIND.matcher(text).find() ? "Secret" : "");
+            "kind",
+            fields.containsKey("<<") && SecretRules.SECRET_MANIFEST.matcher(text).find()
+                ? "Secret"
+                : "");
     boolean isSecret = kind.matches("(?i)secret(list)?") || fields.containsKey("stringData");
     SecretScope scope = outer == SecretScope.PUBLIC && isSecret ? SecretScope.SECRET : outer;
     for (NodeTuple entry : mapping.getValue()) {
@@ -303,7 +302,7 @@ final class SecretDocument {
   private String rewritten() {
     // The parser's positions count code points.
     int[] points = text.codePoints().toArray();
-    boolean hasSecret = SECRET_KIND.matcher(text).find();
+    boolean hasSecret = SecretRules.SECRET_MANIFEST.matcher(text).find();
     var result = new StringBuilder();
     int end = 0;
     for (ScalarNode scalar : scalarsByStart.values()) {
@@ -325,7 +324,8 @@ final class SecretDocument {
    * value.
    */
   private String hideComments(String between, boolean hasSecret) {
-    if (hasSecret && (!replacements.isEmpty() || SECRET_KIND.matcher(between).find())) {
+    if (hasSecret
+        && (!replacements.isEmpty() || SecretRules.SECRET_MANIFEST.matcher(between).find())) {
       return between.replaceAll(" *#.*", "");
     }
     return between.contains("#") ? secrets.inText(between) : between;

@@ -2,6 +2,7 @@ package dev.swarmsim.server.observed;
 
 import com.google.protobuf.ByteString;
 import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.text.SecretRules;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;
@@ -43,7 +44,7 @@ final class SecretPlaceholders {
 
   /** Returns the placeholder of a value. It is valid as a label, in a URL and in a shell. */
   String of(String value) {
-    if (value.isEmpty() || PublicValues.isSimulated(value)) {
+    if (value.isEmpty() || isSimulated(value)) {
       return value;
     }
     if (recording.isEmpty()) {
@@ -58,6 +59,11 @@ final class SecretPlaceholders {
     }
     passwords.add(stripped);
     return value.replace(stripped, ofSameLength(stripped));
+  }
+
+  /** Returns whether the simulation has made a value itself: a swarm's token or key, or a hash. */
+  static boolean isSimulated(String value) {
+    return SecretRules.SWARM_TOKEN.matcher(value).matches() || HiddenValues.isHidden(value);
   }
 
   /** Returns what a recording has of a value that nothing marks as a secret or as public. */
@@ -136,7 +142,8 @@ final class SecretPlaceholders {
     numbers.forEach((named, number) -> {
       String value = named.value();
       boolean isPrivate =
-          passwords.contains(value) || (used.contains(number) && !PublicValues.isCommon(value));
+          passwords.contains(value)
+              || (used.contains(number) && !SecretRules.COMMON_VALUE.matcher(value).matches());
       if (isPrivate && !value.isBlank() && !value.matches("hidden-\\d+")) {
         placeholders.put(value.strip(), "hidden-" + number);
       }

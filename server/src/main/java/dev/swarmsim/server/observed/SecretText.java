@@ -1,70 +1,22 @@
 package dev.swarmsim.server.observed;
 
 import com.google.protobuf.ByteString;
-import dev.swarmsim.simulator.scenario.commandline.Passwords;
+import dev.swarmsim.simulator.container.utility.Utilities;
+import dev.swarmsim.simulator.text.SecretRules;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Replaces the secrets in text that has no known structure: scripts, arguments and variables. */
 final class SecretText {
-  private static final String NAME = Passwords.NAME_ENDING;
-
-  /**
-   * Charts put the hash of a secret into an annotation, against which a password could be guessed.
-   */
-  private static final Pattern PASSWORD_NAME =
-      Pattern.compile(NAME + "$|(?i:_pw|^authorization)$|^checksum/.*(sec|cred)");
 
   private static final Pattern VARIABLE = Pattern.compile("\\$[{(]?(\\w+)");
   private static final Pattern ASSIGNMENT = Pattern.compile("(?s)([\\w./-]+)(?:==|!=|=)(.*)");
-  private static final String QUOTED =
-      "\"((?:[^\"\\\\]|\\\\.)*+)\"(?!\\w)|'((?:[^']|'\\\\''|'')*+)'(?!\\w)";
-
-  /** The group that matches is the password. */
-  private static final Pattern IN_TEXT =
-      Pattern.compile(
-          String.join(
-              "|",
-              "://[^\\s/:@]*+:([^\\s/\"]+)@",
-              "(-----BEGIN [A-Z ]*PRIVATE KEY-----(?s:.*?)(?:-----END [A-Z ]*-----|\\z))",
-              "(?m:^)[ \\t#]*+[\\w.-]*"
-                  + NAME
-                  + "[ \\t]*+(?:=|: )[ \\t]*+(?:(?:"
-                  + QUOTED
-                  + ")(?m:[,; ]*$)|(.+))",
-              "'[\\w.-]*" + NAME + "=((?:[^']|'\\\\'')++)'",
-              "(?:"
-                  + NAME
-                  + "(?:=|\": *+(?=\"))|(?<!\\S)--[\\w-]*"
-                  + NAME
-                  + " ++(?!-)|htpasswd -[Bn]*b[Bn]* \\S+ )(?:"
-                  + QUOTED
-                  + "|(\\S*[^\\s;'\"]))"));
-
-  /** Logins in a command or a label, whatever they look like. The group is the password. */
-  private static final List<Pattern> LOGINS =
-      Stream.of(
-              "\\bBearer +",
-              "(?i:Authorization): *Basic +",
-              "\\b(?:mysql|mariadb)[\\w-]* (?:[^;|&\n]*? )?-p['\"]?(?!\\d+:\\d)",
-              "\\bcurl (?:[^;|&\n]*? )?(?:-u ?|--user[ =])['\"]?[^\\s:]*:",
-              "\\bredis-cli (?:[^;|&\n]*? )?-a ['\"]?",
-              ":\\$+(?:apr1|2[aby]|[156])\\$+")
-          // The password itself, or the default of a variable in its place.
-          .flatMap(start ->
-              Stream.of(
-                  start + "(?!hidden[-:]|[$%{<`])([^\\s'\"\\\\;|&,)]+)",
-                  start + "\\$\\{\\w+:?-(?!hidden[-:])([^\\s${}]+)"))
-          .map(Pattern::compile)
-          .toList();
 
   private static final Pattern DEFAULT_VALUE = Pattern.compile("(\\$\\{(\\w+):?-)([^${}]+)(?=})");
 
@@ -102,15 +54,25 @@ final class SecretText {
   }
 
   boolean isPasswordName(String name) {
-    return PASSWORD_NAME.matcher(name).find() || variables.contains(name);
+    return SecretRules.PASSWORD_NAME.matcher(name).find() || variables.contains(name);
   }
 
   /** Returns what a recording has of a variable's value, which may be a secret under any name. */
   String ofVariable(String name, String value) {
-    if (REFERENCE.matcher(value).find() && !PublicValues.namesPlace(name)) {
+    if (SecretRules.PLACE_VARIABLE.matcher(name).matches()) {
+      return value;
+    } else if (REFERENCE.matcher(value).find()) {
       return inWords(value);
     }
-    return PublicValues.isPublicVariable(name, value) ? value : placeholders.ofUnmarked(value);
+    boolean isPublic =
+        SecretRules.COMMON_VALUE.matcher(value).matches()
+            || SecretRules.PUBLIC_VALUE.matcher(value).matches()
+            || SecretPlaceholders.isSimulated(value);
+    return isPublic ? value : placeholders.ofUnmarked(value);
+  }
+
+  private static boolean isPlain(String word) {
+    return SecretRules.PLAIN_WORD.matcher(word).matches() || Utilities.isProgram(word);
   }
 
   /**
@@ -135,14 +97,14 @@ final class SecretText {
     return WORD.matcher(withDefaults)
         .replaceAll(found -> {
           String word = found.group(2);
-          String shown = PublicValues.isPlain(word) ? word : ofVariable("", word);
+          String shown = isPlain(word) ? word : ofVariable("", word);
           return Matcher.quoteReplacement(Objects.toString(found.group(1), "") + shown);
         });
   }
 
   /** Returns what a recording has of a Docker label or an annotation. */
   String ofLabel(String name, String value) {
-    return PublicValues.isPublicLabel(name) ? value : inWords(value);
+    return SecretRules.PUBLIC_LABEL.matcher(name).lookingAt() ? value : inWords(value);
   }
 
   /**
@@ -159,7 +121,7 @@ final class SecretText {
                 return Matcher.quoteReplacement(found.group());
               }
               // A name or a number has another meaning in the rest of the recording.
-              return PublicValues.isPlain(word) ? "x".repeat(word.length()) : placeholders.of(word);
+              return isPlain(word) ? "x".repeat(word.length()) : placeholders.of(word);
             });
     if (!hidden.equals(text)) {
       // Its passwords, and the whole text, may occur in other places too.
@@ -172,7 +134,7 @@ final class SecretText {
   /** Hides the logins in the end of a command, which follows a given beginning. */
   String inLogins(String beginning, String end) {
     String hidden = end;
-    for (Pattern login : LOGINS) {
+    for (Pattern login : SecretRules.LOGINS) {
       hidden =
           login
               .matcher(beginning + hidden)
@@ -207,7 +169,7 @@ final class SecretText {
   /** Returns the placeholder of a value whose name suggests a password. */
   String ofPassword(String value) {
     VARIABLE.matcher(value).results().forEach(variable -> variables.add(variable.group(1)));
-    return PublicValues.isNoPassword(value) ? value : placeholders.of(value);
+    return SecretRules.NO_PASSWORD.matcher(value).matches() ? value : placeholders.of(value);
   }
 
   /**
@@ -251,7 +213,7 @@ final class SecretText {
   String inText(String text) {
     var hidden = new StringBuilder();
     int end = 0;
-    Matcher found = IN_TEXT.matcher(text);
+    Matcher found = SecretRules.PASSWORD_IN_TEXT.matcher(text);
     while (found.find()) {
       int group = 1;
       while (found.group(group) == null) {

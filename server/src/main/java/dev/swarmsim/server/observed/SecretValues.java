@@ -4,6 +4,7 @@ import dev.swarmsim.server.observed.SecretDocument.SecretScope;
 import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
+import dev.swarmsim.simulator.text.SecretRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,8 @@ public final class SecretValues {
 
   /** A flag that has its value in the same word. */
   private static final Pattern JOINED_FLAG =
-      Pattern.compile("(?s)(--[\\w-]+(?==)|-(?![\\w-]*" + Passwords.NAME_ENDING + "=)[pfc])=?(.+)");
+      Pattern.compile(
+          "(?s)(--[\\w-]+(?==)|-(?![\\w-]*" + SecretRules.NAME_ENDING + "=)[pfc])=?(.+)");
 
   /**
    * A word: the flag whose value it is or else the previous word, the text before that value, and
@@ -73,7 +75,7 @@ public final class SecretValues {
       line = hideLine(line, words.get());
     } else {
       files.clear();
-      if (SecretDocument.SUSPECT.matcher(line).find()) {
+      if (SecretRules.SUSPECT.matcher(line).find()) {
         line = "";
         omissions.add("a malformed command that may contain a secret");
       }
@@ -103,7 +105,7 @@ public final class SecretValues {
       for (MatchResult quoted : Passwords.WORD.matcher(line).results().toList()) {
         String word = String.join("", DockerCommandLine.parse(quoted.group()));
         Matcher joined = JOINED_FLAG.matcher(word);
-        if (!previous.matches("<<<|-p|--password") && joined.matches()) {
+        if (!SecretRules.LOGIN_FLAG.matcher(previous).matches() && joined.matches()) {
           words.add(
               new FlaggedWord(
                   joined.group(1), word.substring(0, joined.start(2)), joined.group(2)));
@@ -223,7 +225,9 @@ public final class SecretValues {
     for (int i = 0; quoted.find(); i++) {
       FlaggedWord word = words.get(i);
       boolean isHashed =
-          i > 0 && outline.contains("htpasswd ") && words.get(i - 1).flag().matches("-[Bn]*b[Bn]*");
+          i > 0
+              && outline.contains("htpasswd ")
+              && SecretRules.HTPASSWD_FLAGS.matcher(words.get(i - 1).flag()).matches();
       String hidden =
           isHashed ? placeholders.of(word.value()) : hideWord(outline, word.flag(), word.value());
       boolean isStepVariable =
@@ -237,7 +241,7 @@ public final class SecretValues {
   }
 
   private String hideWord(String outline, String flag, String value) {
-    if (outline.startsWith("login ") && flag.matches("-p|--password|<<<")) {
+    if (outline.startsWith("login ") && SecretRules.LOGIN_FLAG.matcher(flag).matches()) {
       return value.isBlank() ? value : placeholders.of(value.replaceFirst("\\R\\z", ""));
     } else if (outline.startsWith("login ")) {
       return secrets.inText(value);

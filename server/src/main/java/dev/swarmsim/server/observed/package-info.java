@@ -4,7 +4,7 @@
  * {@code sweep} compares. For {@code saved}, {@code ClientCommands} turns requests into commands.
  *
  * <p>Three classes find secrets: {@code SecretValues} in commands, {@code SecretDocument} in YAML
- * and JSON, and {@code SecretText} in anything else. {@code PublicValues} says what stays, and
+ * and JSON, and {@code SecretText} in anything else. Their rules are in {@code SecretRules}, and
  * {@code SecretPlaceholders} numbers the rest. {@code CommandOutline} masks what {@code import}
  * hides. {@code RecordingSecrets} applies the search to a whole recording, and {@code Replacements}
  * replaces the values in their other places. Internal: not a supported API.

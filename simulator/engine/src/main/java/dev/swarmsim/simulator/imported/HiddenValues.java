@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskSpec;
+import dev.swarmsim.simulator.text.SecretRules;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -47,15 +48,6 @@ public record HiddenValues(String key) {
 
   static final Pattern PLACEHOLDER = Pattern.compile("hidden:[0-9a-f]{8}");
   private static final String ALGORITHM = "HmacSHA256";
-
-  /** Task errors that cannot quote a command, a variable or mount options. */
-  private static final Pattern HARMLESS_ERROR =
-      Pattern.compile(
-          "|task: non-zero exit \\(-?\\d+\\)(: dockerexec: unhealthy container)?|No such"
-              + " (image|container): \\S+|no suitable node.*|assigned node no longer meets"
-              + " constraints|invalid mount config for type \"bind\": bind source path does not"
-              + " exist.*|starting container failed: unable to get \\w+ from \\w+ store: \\w+ \\w+"
-              + " not found");
 
   /** Returns a placeholder that has a number in place of the hash. */
   public static String numbered(int number) {
@@ -129,7 +121,7 @@ public record HiddenValues(String key) {
   }
 
   private static String harmless(String error) {
-    if (HARMLESS_ERROR.matcher(error).matches()) {
+    if (SecretRules.PUBLIC_TASK_ERROR.matcher(error).matches()) {
       return error;
     }
     String start = "starting container failed: ";

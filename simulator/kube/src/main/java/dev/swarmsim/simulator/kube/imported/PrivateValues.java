@@ -8,6 +8,7 @@ import dev.swarmsim.kubernetes.schema.TreeDecoder;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.text.SecretRules;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /**
  * Replaces private values with the placeholders of {@link HiddenValues}.
@@ -28,32 +28,6 @@ import java.util.regex.Pattern;
  */
 public final class PrivateValues {
   private static final String LAST_APPLIED = LastManifest.ANNOTATION;
-
-  /** Annotations that controllers, kubectl and helm act on, and that hold no free text. */
-  private static final Pattern PUBLIC_ANNOTATION =
-      Pattern.compile(
-          "deployment\\.kubernetes\\.io/(revision(-history)?|(desired|max)-replicas)"
-              + "|deprecated\\.daemonset\\.template\\.generation"
-              + "|pv\\.kubernetes\\.io/(bind-completed|bound-by-controller|provisioned-by|migrated-to)"
-              + "|volume\\.(beta\\.)?kubernetes\\.io/(storage-provisioner|storage-class|selected-node)"
-              + "|(storage|ingress)class\\.(beta\\.)?kubernetes\\.io/is-default-class"
-              + "|batch\\.kubernetes\\.io/job-(completion-index|index-(ignored-)?failure-count)"
-              + "|controller\\.kubernetes\\.io/pod-deletion-cost"
-              + "|kubectl\\.kubernetes\\.io/(default-container|restartedAt)"
-              + "|service\\.kubernetes\\.io/topology-mode"
-              + "|cluster-autoscaler\\.kubernetes\\.io/(safe-to-evict|scale-down-disabled)"
-              + "|karpenter\\.sh/do-not-disrupt|meta\\.helm\\.sh/release-name(space)?"
-              + "|swarmsim\\.dev/((exits|health)(\\..+)?|(cpu|memory)-load|attach-time|pod-security)");
-
-  /** Messages that consist of names and numbers. */
-  private static final Pattern PUBLIC_MESSAGE =
-      Pattern.compile(
-          "(secret|configmap) \"[\\w.-]+\" not found|couldn't find key [\\w.-]+ in"
-              + " (Secret|ConfigMap) [\\w./-]+|back-off \\w+ restarting failed container=[\\w-]+"
-              + " pod=[\\w.()-]+|containers with \\w+ status: \\[[\\w -]+]|ReplicaSet \"[\\w.-]+\""
-              + " (has successfully progressed|is progressing|has timed out"
-              + " progressing)\\.|Deployment (has|does not have) minimum availability\\.|[Kk]ubelet"
-              + " (has|is|stopped) [A-Za-z .]+|Job has reached the specified backoff limit");
 
   private final HiddenValues key;
   private final Map<List<String>, String> placeholders = new HashMap<>();
@@ -179,7 +153,7 @@ public final class PrivateValues {
     return switch (field.name()) {
       case "message" ->
           holder.text("reason").equals("Unschedulable")
-                  || PUBLIC_MESSAGE.matcher((String) value).matches()
+                  || SecretRules.PUBLIC_MESSAGE.matcher((String) value).matches()
               ? value
               : "message left out by swarmsim import";
       case "caBundle" -> null;
@@ -239,7 +213,7 @@ public final class PrivateValues {
   private Tree annotations(String namespace, Tree annotations) {
     Tree hidden =
         annotations.mapValues((name, value) ->
-            PUBLIC_ANNOTATION.matcher(name).matches() || isDirective(name, value)
+            SecretRules.PUBLIC_ANNOTATION.matcher(name).matches() || isDirective(name, value)
                 ? value
                 : placeholder(namespace, name, (String) value));
     return hidden.isEmpty() && mask.isEmpty() ? null : hidden;

@@ -4,6 +4,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.text.SecretRules;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,13 +38,6 @@ public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefi
           "no matches for kind \"(.*)\" in version \"((.*)/.*)\"|doesn't have a resource type"
               + " \"(.*)\"");
 
-  private static final Pattern PRIVATE_WORD =
-      Pattern.compile("patch|annotate|--|<<<|--(env|from-literal)(=.*)?", Pattern.DOTALL);
-
-  private static final Pattern PRIVATE_FIELD =
-      Pattern.compile(
-          "(?i).*(env|args|command|(?<!meta)data|annotations|header|path|patch|url|options|parameters|attributes|expression\\b|repository|description|credential).*");
-
   private static final String QUOTED = "\"(?:[^\"\\\\]++|\\\\.)*+\"";
 
   /** The cause of a rejection: its type, a value in JSON, and perhaps a detail. */
@@ -61,7 +55,7 @@ public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefi
 
   /** Returns whether the words of a command may have a private value. */
   public static boolean hasPrivateWords(List<String> words) {
-    return words.stream().anyMatch(PRIVATE_WORD.asMatchPredicate());
+    return words.stream().anyMatch(SecretRules.PRIVATE_KUBECTL_WORD.asMatchPredicate());
   }
 
   /**
@@ -172,7 +166,8 @@ public record KubectlErrors(List<String> lines, List<String> doubts, List<Undefi
           return (field.isEmpty() ? "" : field + ": ")
               + (withValues
                   ? message
-                  : withoutValue(message, custom || PRIVATE_FIELD.matcher(field).matches()));
+                  : withoutValue(
+                      message, custom || SecretRules.PRIVATE_FIELD.matcher(field).matches()));
         })
         .collect(Collectors.joining("; "));
   }

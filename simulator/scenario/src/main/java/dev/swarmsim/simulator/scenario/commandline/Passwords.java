@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario.commandline;
 
+import dev.swarmsim.simulator.text.SecretRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,28 +17,11 @@ public final class Passwords {
   /** Stands for a password. */
   public static final String HIDDEN = "***";
 
-  /** Regular expression for the end of a name that suggests a password. */
-  public static final String NAME_ENDING =
-      "(?i:pass(?:word|wd|phrase)?|_pwd|(?<!-)secret|token|_key)";
-
   /** One word of a command line, with its quotes. */
   public static final Pattern WORD =
       Pattern.compile("(?s)(?:'[^']*+'|\"(?:[^\"\\\\]|\\\\.)*+\"|\\\\.|\\S)++");
 
-  /** The path of a key, as in {@code ETCDCTL_KEY}, is no secret. */
-  private static final String KEY_FILE = "(?:\\$\\w++)?/[\\w/-]++\\.key;?$";
-
-  /** The rest of a word after the name of a variable, label or option that suggests a password. */
-  private static final Pattern NAMED =
-      Pattern.compile("(?s)" + NAME_ENDING + "=(?!['\"]?$|" + KEY_FILE + ")(.+)");
-
-  private static final Pattern IN_URL = Pattern.compile("(://[^\\s/:@]*+:)[^\\s/@'\"]++@");
-
-  private static final Pattern HTPASSWD_FLAGS = Pattern.compile("-[Bn]*+b[Bn]*+");
-
   private static final Pattern LITERAL = Pattern.compile("--from-literal=([^=]*+=)");
-  private static final Pattern SECRET_KIND = Pattern.compile("(?i)secrets?(/.*)?");
-  private static final Pattern SECRET_MANIFEST = Pattern.compile("kind\\W{1,8}Secret\\b");
 
   /** Bounds the search for a command's name, which is repeated for each word. */
   private static final int MAX_LEADING_WORDS = 64;
@@ -58,7 +42,8 @@ public final class Passwords {
                   && before.contains("secret")
                   && before.contains("create");
           boolean hashed =
-              HTPASSWD_FLAGS.matcher(word(before, 2)).matches() && before.contains("htpasswd");
+              SecretRules.HTPASSWD_FLAGS.matcher(word(before, 2)).matches()
+                  && before.contains("htpasswd");
           return secret || hashed
               ? HIDDEN
               : hideSecretData(before, word).orElseGet(() -> hideValue(word));
@@ -69,7 +54,7 @@ public final class Passwords {
   private static Optional<String> hideSecretData(List<String> before, String word) {
     String previous = word(before, 1);
     if (previous.equals("<<<")) {
-      return Optional.of(HIDDEN).filter(hidden -> SECRET_MANIFEST.matcher(word).find());
+      return Optional.of(HIDDEN).filter(hidden -> SecretRules.SECRET_MANIFEST.matcher(word).find());
     }
     List<String> start = before.subList(0, Math.min(before.size(), MAX_LEADING_WORDS));
     String plain = unquoted(word);
@@ -79,7 +64,7 @@ public final class Passwords {
       return Optional.of(
           (previous.equals("--from-literal") ? literal.group(1) : literal.group()) + HIDDEN);
     } else if (!start.contains("patch")
-        || start.stream().noneMatch(SECRET_KIND.asMatchPredicate())) {
+        || start.stream().noneMatch(SecretRules.SECRET_RESOURCE.asMatchPredicate())) {
       return Optional.empty();
     } else if (previous.equals("-p") || previous.equals("--patch")) {
       return Optional.of(HIDDEN);
@@ -101,7 +86,7 @@ public final class Passwords {
           if (!isLogin(before) || word.matches("''|\"\"|'\r?\n'")) {
             return word;
           }
-          if (List.of("-p", "--password", "<<<").contains(word(before, 1))) {
+          if (SecretRules.LOGIN_FLAG.matcher(word(before, 1)).matches()) {
             return HIDDEN;
           }
           String plain = unquoted(word);
@@ -122,11 +107,11 @@ public final class Passwords {
   }
 
   private static String hideValue(String word) {
-    Matcher named = NAMED.matcher(word);
+    Matcher named = SecretRules.NAMED_PASSWORD.matcher(word);
     // The quotes go too, since one of them may be in the hidden part.
     return named.find()
         ? unquoted(word.substring(0, named.start(1))) + HIDDEN
-        : IN_URL.matcher(word).replaceAll("$1" + HIDDEN + "@");
+        : SecretRules.URL_PASSWORD.matcher(word).replaceAll("$1" + HIDDEN + "@");
   }
 
   private static String word(List<String> before, int back) {
