@@ -103,8 +103,6 @@
     <!-- A module with code from protoc turns off the lint that this code fails. Error Prone has the same check, and skips generated code. -->
     <swarmsim.lints.more/>
 
-    <!-- A renamed module sets this to "install", and swarmsim.former.name to its old artifactId. -->
-    <swarmsim.former.phase>none</swarmsim.former.phase>
     <swarmsim.root>${maven.multiModuleProjectDirectory}</swarmsim.root>
   </properties>
 
@@ -415,6 +413,11 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-install-plugin</artifactId>
+          <version>${maven-install-plugin.version}</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>${maven-resources-plugin.version}</version>
         </plugin>
@@ -527,190 +530,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-resources-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>relocations</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>copy-resources</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/relocations</outputDirectory>
-              <resources>
-                <resource>
-                  <directory>${swarmsim.root}/packaging/relocations</directory>
-                  <filtering>true</filtering>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- Each module installs the relocations from its old coordinates, so "-pl testkit -am" includes them. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-install-plugin</artifactId>
-        <version>${maven-install-plugin.version}</version>
-        <executions>
-          <execution>
-            <id>relocate-snapshot</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/snapshot.pom</file>
-              <pomFile>${project.build.directory}/relocations/snapshot.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-0.1.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/0.1.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/0.1.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-0.2.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/0.2.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/0.2.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-0.3.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/0.3.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/0.3.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-0.4.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/0.4.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/0.4.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-0.5.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/0.5.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/0.5.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-0.6.0</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/0.6.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/0.6.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-former</id>
-            <phase>${swarmsim.former.phase}</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/former.pom</file>
-              <pomFile>${project.build.directory}/relocations/former.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-former-snapshot</id>
-            <phase>${swarmsim.former.phase}</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/former-snapshot.pom</file>
-              <pomFile>${project.build.directory}/relocations/former-snapshot.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-former-0.1.0</id>
-            <phase>${swarmsim.former.phase}</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/former-0.1.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/former-0.1.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-former-0.2.0</id>
-            <phase>${swarmsim.former.phase}</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/former-0.2.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/former-0.2.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-former-0.3.0</id>
-            <phase>${swarmsim.former.phase}</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/former-0.3.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/former-0.3.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-former-0.4.0</id>
-            <phase>${swarmsim.former.phase}</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/former-0.4.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/former-0.4.0.pom</pomFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>relocate-former-0.5.0</id>
-            <phase>${swarmsim.former.phase}</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${project.build.directory}/relocations/former-0.5.0.pom</file>
-              <pomFile>${project.build.directory}/relocations/former-0.5.0.pom</pomFile>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
@@ -811,7 +630,7 @@
         </file>
       </activation>
       <properties>
-        <test>dev/swarmsim/architecture/*Test,dev/swarmsim/api/*Test,dev/swarmsim/manual/*Test,*PageTest,ReleasedExamplesTest,CommandReferenceTest,RecordedTimingsTest</test>
+        <test>dev/swarmsim/architecture/*Test,dev/swarmsim/manual/*Test,*PageTest,ReleasedExamplesTest,CommandReferenceTest,RecordedTimingsTest</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>

@@ -16,8 +16,6 @@
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.cli</swarmsim.module.name>
-    <swarmsim.former.name>cli</swarmsim.former.name>
-    <swarmsim.former.phase>install</swarmsim.former.phase>
     <swarmsim.slow.forks>1</swarmsim.slow.forks>
     <skipTests>${swarmsim.skip.real-time}</skipTests>
     <swarmsim.quick.forks>2</swarmsim.quick.forks>

@@ -17,8 +17,6 @@
   <properties>
     <swarmsim.module.name>dev.swarmsim.raft</swarmsim.module.name>
     <swarmsim.lints.more>,-fallthrough</swarmsim.lints.more>
-    <swarmsim.former.name>raft</swarmsim.former.name>
-    <swarmsim.former.phase>install</swarmsim.former.phase>
     <swarmsim.slow.forks>1</swarmsim.slow.forks>
     <skipTests>${swarmsim.skip.real-time}</skipTests>
     <swarmsim.quick.forks>2</swarmsim.quick.forks>

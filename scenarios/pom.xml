@@ -16,8 +16,6 @@
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.scenarios</swarmsim.module.name>
-    <swarmsim.former.name>scenarios</swarmsim.former.name>
-    <swarmsim.former.phase>install</swarmsim.former.phase>
     <!-- The formatter works on javac's own syntax trees. -->
     <swarmsim.test.jvm.args>
       --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED

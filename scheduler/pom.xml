@@ -17,8 +17,6 @@
   <properties>
     <swarmsim.module.name>dev.swarmsim.scheduler</swarmsim.module.name>
     <swarmsim.lints.more>,-fallthrough</swarmsim.lints.more>
-    <swarmsim.former.name>scheduler</swarmsim.former.name>
-    <swarmsim.former.phase>install</swarmsim.former.phase>
   </properties>
 
   <dependencies>

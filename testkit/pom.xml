@@ -16,8 +16,6 @@
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.testkit</swarmsim.module.name>
-    <swarmsim.former.name>testkit</swarmsim.former.name>
-    <swarmsim.former.phase>install</swarmsim.former.phase>
     <swarmsim.slow.forks>1</swarmsim.slow.forks>
     <skipTests>${swarmsim.skip.real-time}</skipTests>
   </properties>

@@ -16,8 +16,6 @@
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.simulator.all</swarmsim.module.name>
-    <swarmsim.former.name>simulator</swarmsim.former.name>
-    <swarmsim.former.phase>install</swarmsim.former.phase>
   </properties>
 
   <dependencies>

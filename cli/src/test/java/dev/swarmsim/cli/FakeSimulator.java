@@ -1,16 +1,16 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.command.Simulator;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Dialect;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.subsets.QuorumExperiment;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class FakeSimulator implements Simulator {
 
   private final List<CheckResult> checks;
   private final boolean held;
-  private final List<RunSettings> asked = new ArrayList<>();
+  private final List<RunOptions> asked = new ArrayList<>();
   private Runnable beforeRun = () -> {};
 
   private FakeSimulator(boolean held, List<CheckResult> checks) {
@@ -62,13 +62,16 @@ public final class FakeSimulator implements Simulator {
   }
 
   /** The options of each run, in order. */
-  public List<RunSettings> asked() {
+  public List<RunOptions> asked() {
     return asked;
   }
 
   @Override
-  public ScenarioParser reader() {
-    return new ScenarioReader(List.of("one-leader-per-term"), line -> Optional.empty()).parser();
+  public ScenarioReader reader() {
+    return ScenarioReader.of(
+        new Dialect(List.of("one-leader-per-term"), line -> Optional.empty()),
+        OrchestratorProfile.SWARM,
+        OrchestratorProfile.KUBERNETES);
   }
 
   @Override
@@ -77,7 +80,7 @@ public final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     asked.add(options);
     beforeRun.run();
     LOG.forEach(log);
@@ -94,7 +97,7 @@ public final class FakeSimulator implements Simulator {
   }
 
   @Override
-  public SimStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
+  public WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
     throw new UnsupportedOperationException("no stage in this world");
   }
 

@@ -10,7 +10,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.kube.imported.ClusterCapture;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
@@ -371,7 +371,7 @@ class OlderFilesTest {
   void savedRunKeepsItsAssumptions() throws Exception {
     String file = at("7c0d0f5/assumed.yaml");
 
-    var scenario = Orchestrators.parser().read(file, Files.readString(Path.of(file)));
+    var scenario = ScenarioRunner.reader().read(file, Files.readString(Path.of(file)));
     var result = shell.type("run", file, "--failures", "off");
 
     var standIns = ClusterFile.of(scenario).orElseThrow().standIns();
@@ -406,8 +406,8 @@ class OlderFilesTest {
 
   @Test
   void savedScenariosKeepTheirEffectsAndTheirDate() throws Exception {
-    var outage = Orchestrators.parser().read(directory.resolve("38a71d5/seen.yaml"));
-    var experiment = Orchestrators.parser().read(directory.resolve("38a71d5/served.yaml"));
+    var outage = ScenarioRunner.reader().read(directory.resolve("38a71d5/seen.yaml"));
+    var experiment = ScenarioRunner.reader().read(directory.resolve("38a71d5/served.yaml"));
 
     assertEquals(6, outage.seen().size());
     assertTrue(ScenarioWriter.write(experiment).contains("2027-01-02T02:49:59Z"));

@@ -120,46 +120,6 @@ public record RaftConfig(
             + " time");
   }
 
-  /** Creates a configuration with {@link ElectionRules#PAPER}. */
-  public RaftConfig(
-      long tickNanos,
-      int heartbeatTicks,
-      int electionTicks,
-      int electionRank,
-      boolean preVote,
-      boolean checkQuorum,
-      int maxMessageBytes,
-      int maxInflight,
-      long maxInflightBytes,
-      int gatherBytes,
-      long maxUncommittedBytes,
-      int entriesForSlowFollowers,
-      int snapshotChunkBytes,
-      Reads reads,
-      int clockDriftPerMille,
-      boolean guardRemovals,
-      QuorumRule quorumRule) {
-    this(
-        tickNanos,
-        heartbeatTicks,
-        electionTicks,
-        electionRank,
-        preVote,
-        checkQuorum,
-        maxMessageBytes,
-        maxInflight,
-        maxInflightBytes,
-        gatherBytes,
-        maxUncommittedBytes,
-        entriesForSlowFollowers,
-        snapshotChunkBytes,
-        reads,
-        clockDriftPerMille,
-        guardRemovals,
-        quorumRule,
-        ElectionRules.PAPER);
-  }
-
   /**
    * Returns Docker's settings: tick 1 s, heartbeat 1 tick, election 10 ticks, check-quorum without
    * pre-vote, 65,535 bytes per message, 256 messages in flight, 500 entries retained, guarded
@@ -184,7 +144,8 @@ public record RaftConfig(
         Reads.QUORUM,
         100,
         true,
-        QuorumRule.MAJORITY);
+        QuorumRule.MAJORITY,
+        ElectionRules.PAPER);
   }
 
   /**

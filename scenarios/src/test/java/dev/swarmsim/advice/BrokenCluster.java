@@ -4,12 +4,12 @@ import dev.swarmsim.cli.report.StatusLog;
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.StoredState;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
@@ -34,7 +34,7 @@ final class BrokenCluster {
   private static final Pattern MAY_LAST =
       Pattern.compile("(crash|kill|stop|pause|partition|isolate|firewall) .*");
 
-  final SimStage stage;
+  final WorldStage stage;
 
   /** The workloads whose creation has succeeded. */
   final Set<String> acknowledged = new TreeSet<>();
@@ -64,7 +64,7 @@ final class BrokenCluster {
     this.damage = damage;
     this.random = new SplittableRandom(seed);
     ScenarioSpec scenario = damage.scenario(seed);
-    stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed).watchedBy(log), 0);
+    stage = Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(seed).watchedBy(log), 0);
     stage
         .violations()
         .listen(violation -> {

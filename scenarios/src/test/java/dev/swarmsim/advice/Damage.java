@@ -1,7 +1,7 @@
 package dev.swarmsim.advice;
 
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 
@@ -66,7 +66,7 @@ enum Damage {
 
   ScenarioSpec scenario(long seed) {
     try {
-      return ScenarioGenerator.concrete(Orchestrators.parser().read("broken.yaml", text), seed);
+      return ScenarioGenerator.concrete(ScenarioRunner.reader().read("broken.yaml", text), seed);
     } catch (ScenarioException invalid) {
       throw new AssertionError(invalid);
     }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -176,7 +175,7 @@ class ManualTest {
 
   private static RunResult run(String file) throws IOException, ScenarioException {
     return ScenarioRunner.run(
-        Orchestrators.parser().read(SourceTree.root().resolve(file)), RunOptions.DEFAULT);
+        ScenarioRunner.reader().read(SourceTree.root().resolve(file)), RunOptions.DEFAULT);
   }
 
   private static List<String> anchors(Path page) throws IOException {

@@ -34,7 +34,7 @@ final class PlugInRules {
       Pattern.compile(
           "dev\\.swarmsim\\.("
               + "simulator\\.(swarm|world|check|kube|kubectl)\\..*|server\\.(swarm|kube)\\..*"
-              + "|testkit\\.(SimulatedSwarm|Kubernetes(Builder|Arbitraries)).*|simulator\\.scenario\\.(OrchestratorProfile|ClusterLayout).*)");
+              + "|testkit\\.(SimulatedSwarm|Kubernetes(Builder|Arbitraries)).*|simulator\\.scenario\\.(Orchestrator|ClusterLayout).*)");
 
   private static final Pattern OF_ONE_ORCHESTRATOR =
       Pattern.compile(
@@ -45,30 +45,9 @@ final class PlugInRules {
       classes()
           .that(
               DescribedPredicate.describe(
-                  "are neither the table, a comparison nor a released adapter",
-                  one ->
-                      !MAY_ASK.matcher(one.getName()).matches() && !ReleasedAdapters.contains(one)))
+                  "are neither the table nor a comparison",
+                  one -> !MAY_ASK.matcher(one.getName()).matches()))
           .should(avoid("not ask which orchestrator runs", PlugInRules::questions));
-
-  /** Overloads for released programs may only convert the old types. */
-  static final ArchRule NO_CODE_USES_ADAPTERS =
-      classes()
-          .that(
-              DescribedPredicate.describe(
-                  "are no supported API",
-                  one ->
-                      !ReleasedAdapters.contains(one)
-                          && !one.getPackageName().equals("dev.swarmsim.testkit")))
-          .should(
-              avoid(
-                  "not use a released adapter",
-                  one ->
-                      one.getAccessesFromSelf().stream()
-                          .filter(access ->
-                              ReleasedAdapters.contains(access.getTargetOwner())
-                                  && !access.getName().matches("to[A-Z]\\w+|of|parser")
-                                  && !access.getTargetOwner().getPackageName().endsWith(".why"))
-                          .map(JavaAccess::getDescription)));
 
   private PlugInRules() {}
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
@@ -17,33 +16,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plants each way of asking for the orchestrator, and expects the rules to find it. */
 class PlugInRulesTest {
-  record ComparesProfiles(SimStage stage) {
+  record ComparesProfiles(WorldStage stage) {
     boolean isSwarm() {
       return stage.orchestrator().equals(OrchestratorProfile.SWARM);
     }
   }
 
-  record TestsTheClass(SimStage stage) {
+  record TestsTheClass(WorldStage stage) {
     boolean isKubernetes() {
       return stage.cluster() instanceof KubeCluster;
     }
   }
 
-  record ReachesForTheSwarm(SimStage stage) {
+  record ReachesForTheSwarm(WorldStage stage) {
     Object world() {
       return SwarmCluster.of(stage.cluster()).world();
     }
   }
 
-  record AsksForACapability(SimStage stage) {
+  record AsksForACapability(WorldStage stage) {
     boolean skips() {
       return stage.orchestrator().has(Capability.QUIET_TIME);
-    }
-  }
-
-  record UsesAnAdapter(WorldStage stage) {
-    long now() {
-      return stage.nowNanos();
     }
   }
 
@@ -56,11 +49,6 @@ class PlugInRulesTest {
   @Test
   void questionAboutACapabilityIsAllowed() {
     assertFalse(violates(PlugInRules.NO_CODE_ASKS, AsksForACapability.class));
-  }
-
-  @Test
-  void useOfAReleasedAdapterIsFound() {
-    assertTrue(violates(PlugInRules.NO_CODE_USES_ADAPTERS, UsesAnAdapter.class));
   }
 
   private static boolean violates(ArchRule rule, Class<?> type) {

@@ -7,12 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.Dialect;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,8 +39,11 @@ class SchemaTest {
   private static final Path ROOT = Path.of("..");
   private static final Path SAMPLES = Path.of("src/test/resources/dev/swarmsim/manual");
   private static final Pattern BLOCK = Pattern.compile("(?s)```yaml\n(.*?)```");
-  private static final ScenarioParser READER =
-      new ScenarioReader(List.of(), line -> Optional.empty()).parser();
+  private static final ScenarioReader READER =
+      ScenarioReader.of(
+          new Dialect(List.of(), line -> Optional.empty()),
+          OrchestratorProfile.SWARM,
+          OrchestratorProfile.KUBERNETES);
   private static final String UNKNOWN = "zzzzzzzz";
   private static final String KNOWN_KEYS = "; expected one of ";
   private static final List<Object> VALUES =
@@ -123,8 +127,8 @@ class SchemaTest {
   @Test
   void shippedScenariosLessonsAndExamplesAreValid() throws IOException, ScenarioException {
     var texts = new ArrayList<String>();
-    texts.add(ScenarioWriter.write(DefaultCampaign.spec()));
-    LessonLibrary.scripts(Orchestrators.parser()).forEach(lesson -> texts.add(lesson.source()));
+    texts.add(ScenarioWriter.write(DefaultCampaign.scenario()));
+    LessonLibrary.scripts(ScenarioRunner.reader()).forEach(lesson -> texts.add(lesson.source()));
     try (Stream<Path> shipped = Files.list(ROOT.resolve("scenarios"));
         Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
       for (Path file : Stream.concat(shipped, docs).toList()) {

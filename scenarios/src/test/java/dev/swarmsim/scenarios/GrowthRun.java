@@ -1,12 +1,12 @@
 package dev.swarmsim.scenarios;
 
 import com.sun.management.ThreadMXBean;
+import dev.swarmsim.simulator.cluster.Explainer;
+import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.why.Chronicle;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -20,7 +20,6 @@ import java.util.stream.IntStream;
  * @param cpuSeconds CPU time of the simulation thread and of the collector
  * @param allocatedBytes a measure of work that does not depend on the machine's speed
  */
-@SuppressWarnings("deprecation") // Older checkouts have only the old names.
 record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
   private static final String CREATE = "service create -d --constraint node.role==worker --name ";
 
@@ -81,12 +80,13 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     double seconds = cpuSeconds(thread);
     long bytes = thread.getCurrentThreadAllocatedBytes();
-    RunResult result =
+    RunOptions options =
         switch (work) {
-          case EXPLAINED -> run(scenario, RunOptions.DEFAULT.withChronicle(new Chronicle()));
-          case REPORTED, STOPPED -> runReported(scenario);
-          default -> run(scenario, RunOptions.DEFAULT);
+          case EXPLAINED -> RunOptions.DEFAULT.watchedBy(new Explainer());
+          case REPORTED, STOPPED -> new ReportRecorder(scenario).on(RunOptions.DEFAULT);
+          default -> RunOptions.DEFAULT;
         };
+    RunResult result = ScenarioRunner.run(scenario, options.loggedTo(_ -> {}));
     if (!result.held()) {
       throw new IllegalStateException("the run failed: " + result.failure());
     }
@@ -94,37 +94,6 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
         cpuSeconds(thread) - seconds,
         thread.getCurrentThreadAllocatedBytes() - bytes,
         result.traceHash());
-  }
-
-  private static RunResult run(Scenario scenario, RunOptions options) {
-    return ScenarioRunner.run(scenario, options, line -> {});
-  }
-
-  /** Runs with the report's recorder, by reflection, because it differs between releases. */
-  private static RunResult runReported(Scenario scenario) {
-    Module module = RunOptions.class.getModule();
-    Class<?> recorder = Class.forName(module, "dev.swarmsim.simulator.report.ReportRecorder");
-    Class<?> runner = Class.forName(module, "dev.swarmsim.simulator.verdict.ScenarioRun");
-    try {
-      if (runner != null) {
-        Object spec = Scenario.class.getMethod("toSpec").invoke(scenario);
-        Object plain = RunOptions.class.getMethod("toSettings").invoke(RunOptions.DEFAULT);
-        Object instance = recorder.getConstructor(spec.getClass()).newInstance(spec);
-        Object settings = recorder.getMethod("on", plain.getClass()).invoke(instance, plain);
-        return (RunResult)
-            runner.getMethod("run", spec.getClass(), plain.getClass()).invoke(null, spec, settings);
-      }
-      recorder =
-          recorder != null
-              ? recorder
-              : Class.forName("dev.swarmsim.simulator.picture.TimelineRecorder");
-      Object instance = recorder.getConstructor(Scenario.class).newInstance(scenario);
-      Object options =
-          recorder.getMethod("on", RunOptions.class).invoke(instance, RunOptions.DEFAULT);
-      return run(scenario, (RunOptions) options);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("this checkout has another recorder", e);
-    }
   }
 
   private static double cpuSeconds(ThreadMXBean thread) {

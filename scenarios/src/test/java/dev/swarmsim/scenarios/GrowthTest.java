@@ -9,8 +9,11 @@ import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -95,7 +98,7 @@ class GrowthTest {
   @Test
   void thousandsOfWorkersJoinOnceEach() throws ScenarioException {
     var scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "many",
 """
@@ -105,9 +108,16 @@ cluster: {managers: 3, workers: 3000}
 network: {wire: direct}
 """);
 
-    WorldStage stage = WorldStage.open(scenario, 1);
+    WorldStage stage = Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(1), 0);
 
-    assertEquals(3003, stage.objects("m1").orElseThrow().all(ObjectKind.NODE).size());
+    assertEquals(
+        3003,
+        SwarmCluster.of(stage.cluster())
+            .world()
+            .objects("m1")
+            .orElseThrow()
+            .all(ObjectKind.NODE)
+            .size());
   }
 
   /**

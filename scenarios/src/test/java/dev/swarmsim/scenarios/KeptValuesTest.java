@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import dev.swarmsim.cli.report.StatusLog;
 import dev.swarmsim.simulator.campaign.Campaign;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
@@ -138,7 +138,7 @@ class KeptValuesTest {
   @ParameterizedTest
   @MethodSource("dev.swarmsim.scenarios.ShippedScenarios#files")
   void nothingIsStaleInAShippedScenario(Path file) throws IOException {
-    assertNothingIsStale(ScenarioTests.readSpec(file), Files.readString(file), RunSettings.DEFAULT);
+    assertNothingIsStale(ScenarioTests.read(file), Files.readString(file), RunOptions.DEFAULT);
   }
 
   /** Near the timeout, it counts whether the latest real write has timed out. */
@@ -208,11 +208,11 @@ class KeptValuesTest {
 
   private static void assertNothingIsStale(String text, int seed) throws ScenarioException {
     assertNothingIsStale(
-        Orchestrators.parser().read("kept", text), text, RunSettings.DEFAULT.withSeed(seed));
+        ScenarioRunner.reader().read("kept", text), text, RunOptions.DEFAULT.withSeed(seed));
   }
 
   private static void assertNothingIsStale(
-      ScenarioSpec scenario, String text, RunSettings settings) {
+      ScenarioSpec scenario, String text, RunOptions settings) {
     var kept = new Observers(scenario, settings, false);
     var fresh = new Observers(scenario, settings, true);
 
@@ -279,14 +279,14 @@ class KeptValuesTest {
   }
 
   /** The output of the log and the recorder for one run. These two also read during an event. */
-  private static final class Observers implements ClusterObserver {
+  private static final class Observers implements Observer {
 
     final List<String> lines = new ArrayList<>();
     final Set<String> workloads = new LinkedHashSet<>();
 
     private SimCluster cluster;
 
-    Observers(ScenarioSpec scenario, RunSettings settings, boolean discards) {
+    Observers(ScenarioSpec scenario, RunOptions settings, boolean discards) {
       var log = new StatusLog((nanos, line) -> lines.add(nanos + " " + line));
       var recorder = new DiagramRecorder(0);
       recorder.listen(
@@ -296,8 +296,8 @@ class KeptValuesTest {
               workloads.add((String) service.get("name"));
             }
           });
-      RunSettings first = discards ? settings.watchedBy(this) : settings;
-      lines.add(ScenarioRun.run(scenario, first.watchedBy(log).watchedBy(recorder)).traceHash());
+      RunOptions first = discards ? settings.watchedBy(this) : settings;
+      lines.add(ScenarioRunner.run(scenario, first.watchedBy(log).watchedBy(recorder)).traceHash());
       log.end();
       for (Object row : (List<?>) ((Map<?, ?>) Json.parse(recorder.json())).get("rows")) {
         lines.add(row.toString());

@@ -29,8 +29,7 @@ final class PrintHashes {
   static String hash(Path file, long seed, NetworkModel.Wire wire) {
     try {
       return ScenarioRunner.run(
-              ScenarioRunner.reader().readSpec(file),
-              RunOptions.DEFAULT.withSeed(seed).withWire(wire))
+              ScenarioRunner.reader().read(file), RunOptions.DEFAULT.withSeed(seed).withWire(wire))
           .traceHash();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

@@ -8,15 +8,16 @@ import dev.swarmsim.simulator.imported.JsonTree;
 import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.imported.source.SavedOutput;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.time.VirtualClock;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.simulator.world.WorldCapture;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -104,7 +105,7 @@ final class RecordedImports {
                 .toList());
     String steps = Json.compact(trial.at("steps").value());
     ScenarioSpec scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "trial",
                 ScenarioWriter.write(
@@ -120,20 +121,24 @@ final class RecordedImports {
         describe(subject, before, SwarmFile.of(imported(trial.at("after"), trial.number("end"))));
     long end =
         TimeUnit.MILLISECONDS.toNanos(trial.number("end") - trial.number("start") + START_MILLIS);
-    ScenarioRunner runner = ScenarioRunner.open(scenario, RunOptions.DEFAULT);
+    ScenarioRun runner = ScenarioRun.open(scenario, RunOptions.DEFAULT);
     var states = new TreeMap<Long, String>();
     long ticksBefore = Math.min(TOLERANCE_NANOS, end - scenario.lastMentionedNanos()) / TICK_NANOS;
     for (long offset = -ticksBefore * TICK_NANOS; offset <= TOLERANCE_NANOS; offset += TICK_NANOS) {
-      while (runner.simWorld().queue().nextNanos() <= end + offset) {
+      while (SwarmCluster.of(runner.stage().cluster()).world().queue().nextNanos()
+          <= end + offset) {
         if (!runner.step()) {
           return "broken: " + runner.end().failure();
         }
       }
       states.put(
           offset,
-          runner.simWorld().liveManagers().isEmpty()
+          SwarmCluster.of(runner.stage().cluster()).world().liveManagers().isEmpty()
               ? "no manager"
-              : describe(subject, before, WorldCapture.of(runner.simWorld())));
+              : describe(
+                  subject,
+                  before,
+                  WorldCapture.of(SwarmCluster.of(runner.stage().cluster()).world())));
       if (offset >= 0 && real.equals(states.get(offset))) {
         break;
       }

@@ -17,10 +17,10 @@ import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -329,7 +329,7 @@ class RecordedKubernetesSessionsTest {
     SessionFile past =
         JournalReader.read(
             RECORDED.resolve("kubernetes-%s/%s/session.jsonl".formatted(release, session)));
-    ScenarioParser reader = Orchestrators.parser();
+    ScenarioReader reader = ScenarioRunner.reader();
     ScenarioSpec scenario = reader.read(session, past.header().scenario());
     SessionHeader header = past.header();
     world =
@@ -343,7 +343,7 @@ class RecordedKubernetesSessionsTest {
                 header.scenario(),
                 header.kubernetes()),
             scenario,
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             EngineServer.handlers(scenario.cluster(), reader),
             Journal.NONE,
             true,

@@ -10,11 +10,11 @@ import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -74,13 +74,13 @@ class RecordedStandInsTest {
 
   private void resume(String session) throws Exception {
     SessionFile past = JournalReader.read(RECORDED.resolve(session).resolve("session.jsonl"));
-    ScenarioParser reader = Orchestrators.parser();
+    ScenarioReader reader = ScenarioRunner.reader();
     ScenarioSpec scenario = reader.read(session, past.header().scenario());
     world =
         SessionWorld.open(
             past.header(),
             scenario,
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             EngineServer.handlers(scenario.cluster(), reader),
             Journal.NONE,
             true,

@@ -3,7 +3,6 @@ package dev.swarmsim.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.record.RunRecorder;
@@ -11,11 +10,12 @@ import dev.swarmsim.simulator.record.TraceLevel;
 import dev.swarmsim.simulator.report.Report;
 import dev.swarmsim.simulator.report.ReportPage;
 import dev.swarmsim.simulator.report.ReportRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class ScenarioRecordingsTest {
   /** No scenario has this seed, so the lock file must store it. */
-  private static final RunSettings DIRECT =
-      RunSettings.DEFAULT.withWire(NetworkModel.Wire.DIRECT).withSeed(7);
+  private static final RunOptions DIRECT =
+      RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).withSeed(7);
 
   private static final int LARGEST_PAGE = 5_000_000;
 
@@ -47,13 +47,14 @@ class ScenarioRecordingsTest {
   @ParameterizedTest
   @MethodSource("dev.swarmsim.scenarios.ShippedScenarios#files")
   void reportIsSmallAndLockFileRepeatsTheRunOverNetty(Path file) throws IOException {
-    ScenarioSpec scenario = ScenarioTests.readSpec(file);
+    ScenarioSpec scenario = ScenarioTests.read(file);
     var forLock = new RunRecorder(scenario, DIRECT, TraceLevel.OFF);
     var forReport = new ReportRecorder(scenario);
 
-    RunResult recorded = ScenarioRun.run(scenario, forReport.on(forLock.watching()));
+    RunResult recorded = ScenarioRunner.run(scenario, forReport.on(forLock.watching()));
     ScenarioSpec lock = writtenAndRead(forLock.recording(recorded));
-    RunResult again = ScenarioRun.run(lock, RunSettings.DEFAULT.withWire(NetworkModel.Wire.NETTY));
+    RunResult again =
+        ScenarioRunner.run(lock, RunOptions.DEFAULT.withWire(NetworkModel.Wire.NETTY));
 
     assertEquals(recorded.traceHash(), again.traceHash(), () -> tracesInBetween(scenario, lock));
     assertEquals(recorded.held(), again.held(), scenario.name());
@@ -66,8 +67,8 @@ class ScenarioRecordingsTest {
     return "on the direct wire without recorders, %s has the trace %s, and its lock file %s"
         .formatted(
             scenario.name(),
-            ScenarioRun.run(scenario, DIRECT).traceHash(),
-            ScenarioRun.run(lock, RunSettings.DEFAULT.withWire(NetworkModel.Wire.DIRECT))
+            ScenarioRunner.run(scenario, DIRECT).traceHash(),
+            ScenarioRunner.run(lock, RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT))
                 .traceHash());
   }
 
@@ -78,7 +79,7 @@ class ScenarioRecordingsTest {
             0,
             new Build("1", "1a2b3c4", "25"),
             OptionalLong.empty());
-    return ScenarioTests.readSpec(
+    return ScenarioTests.read(
         Files.writeString(directory.resolve("run.lock.yaml"), header.over(recording.lock())));
   }
 

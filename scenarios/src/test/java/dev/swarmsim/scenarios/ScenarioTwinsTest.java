@@ -2,17 +2,17 @@ package dev.swarmsim.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.compare.KubernetesComparison;
 import dev.swarmsim.simulator.compare.SwarmInput;
 import dev.swarmsim.simulator.compare.Twin;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,7 +30,7 @@ class ScenarioTwinsTest {
 
   static Stream<Named<ScenarioSpec>> swarmScenarios() {
     return ShippedScenarios.files().stream()
-        .map(ScenarioTests::readSpec)
+        .map(ScenarioTests::read)
         .filter(scenario -> scenario.orchestrator().equals(OrchestratorProfile.SWARM))
         .map(scenario -> Named.of(scenario.name(), scenario));
   }
@@ -42,9 +42,9 @@ class ScenarioTwinsTest {
     SwarmInput input =
         SwarmInput.ofRun(ScenarioGenerator.concrete(scenario, scenario.seed()), recorder);
     RunResult result =
-        ScenarioRun.run(
+        ScenarioRunner.run(
             scenario,
-            RunSettings.DEFAULT
+            RunOptions.DEFAULT
                 .withWire(NetworkModel.Wire.DIRECT)
                 .watchedBy(recorder)
                 .watchedBy(input));

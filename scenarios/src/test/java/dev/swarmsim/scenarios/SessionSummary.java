@@ -11,10 +11,12 @@ import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
 import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Dialect;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,13 +39,17 @@ public final class SessionSummary implements Function<String, List<String>> {
   public List<String> apply(String journal) {
     try {
       SessionFile past = JournalReader.read(Path.of(journal));
-      var reader = new ScenarioReader(Checks.names(), line -> Optional.empty()).parser();
+      var reader =
+          ScenarioReader.of(
+              new Dialect(Checks.names(), line -> Optional.empty()),
+              OrchestratorProfile.SWARM,
+              OrchestratorProfile.KUBERNETES);
       ScenarioSpec scenario = reader.read("session", past.header().scenario());
       SessionWorld world =
           SessionWorld.open(
               past.header(),
               scenario,
-              RunSettings.DEFAULT,
+              RunOptions.DEFAULT,
               EngineServer.handlers(scenario.cluster(), reader),
               Journal.NONE,
               true,
@@ -59,13 +65,13 @@ public final class SessionSummary implements Function<String, List<String>> {
     }
   }
 
-  private static String fingerprint(SimStage stage) {
+  private static String fingerprint(WorldStage stage) {
     StoreView objects = SwarmCluster.of(stage.cluster()).store().orElseThrow();
     return stage.traceHash()
         + objects.all(ObjectKind.NODE).stream().map(node -> node.getMeta().getVersion()).toList();
   }
 
-  private List<String> objects(SimStage stage) {
+  private List<String> objects(WorldStage stage) {
     StoreView objects = SwarmCluster.of(stage.cluster()).store().orElseThrow();
     objects
         .all(ObjectKind.NODE)

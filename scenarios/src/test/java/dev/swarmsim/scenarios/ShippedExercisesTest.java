@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.verdict.ExerciseAttack;
 import dev.swarmsim.simulator.verdict.RunVerdict;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.nio.file.Path;
 import java.util.List;
@@ -233,7 +233,7 @@ class ShippedExercisesTest {
   void theCourseListsEveryShippedExercise() {
     List<String> shipped =
         ShippedScenarios.files().stream()
-            .map(ScenarioTests::readSpec)
+            .map(ScenarioTests::read)
             .filter(scenario -> scenario.exercise().isPresent())
             .map(ScenarioSpec::name)
             .sorted()
@@ -267,7 +267,7 @@ class ShippedExercisesTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("dev.swarmsim.simulator.lesson.Course#exercises")
   void noDamageCountsAsSolved(String name) {
-    ScenarioSpec file = ScenarioTests.readSpec(Path.of(name + ".yaml"));
+    ScenarioSpec file = ScenarioTests.read(Path.of(name + ".yaml"));
 
     ExerciseAttack attack = ExerciseAttack.of(file);
 
@@ -280,7 +280,7 @@ class ShippedExercisesTest {
   }
 
   private static RunVerdict run(String name, String lines) {
-    ScenarioSpec file = ScenarioTests.readSpec(Path.of(name + ".yaml"));
+    ScenarioSpec file = ScenarioTests.read(Path.of(name + ".yaml"));
     List<Exercise.Line> typed =
         lines
             .lines()
@@ -288,7 +288,7 @@ class ShippedExercisesTest {
             .map(words -> new Exercise.Line(0, words[0], words[1]))
             .toList();
     ScenarioSpec solved = file.with(file.exercise().orElseThrow().solvedBy(typed));
-    return RunVerdict.of(solved, ScenarioRun.run(solved, RunSettings.DEFAULT));
+    return RunVerdict.of(solved, ScenarioRunner.run(solved, RunOptions.DEFAULT));
   }
 
   private static List<String> failed(RunVerdict verdict) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.Fault;
@@ -13,7 +14,6 @@ import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.verdict.RunVerdict;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +47,7 @@ class ShippedScenariosTest {
   @ParameterizedTest
   @MethodSource("otherSeeds")
   void everyScenarioPassesWithSeveralSeeds(Path file, long seed) {
-    ScenarioTests.assertHolds(ScenarioTests.readSpec(file), QUICK.withSeed(seed));
+    ScenarioTests.assertHolds(ScenarioTests.read(file), QUICK.withSeed(seed));
   }
 
   @TestFactory
@@ -62,10 +62,10 @@ class ShippedScenariosTest {
                         () ->
                             assertEquals(
                                 file.getFileName().toString(),
-                                ScenarioTests.readSpec(file).name() + ".yaml")),
+                                ScenarioTests.read(file).name() + ".yaml")),
                     dynamicTest(
                         "has an about",
-                        () -> assertFalse(ScenarioTests.readSpec(file).about().isBlank())))));
+                        () -> assertFalse(ScenarioTests.read(file).about().isBlank())))));
   }
 
   /** The scenarios that pass without their faults, each with the reason. */
@@ -89,7 +89,7 @@ class ShippedScenariosTest {
   static Stream<Path> withFaults() {
     return ShippedScenarios.files().stream()
         .filter(file -> {
-          ScenarioSpec scenario = ScenarioTests.readSpec(file);
+          ScenarioSpec scenario = ScenarioTests.read(file);
           return !withoutFaults(scenario).equals(scenario);
         });
   }
@@ -98,8 +98,8 @@ class ShippedScenariosTest {
   @ParameterizedTest
   @MethodSource("withFaults")
   void anExpectationFailsWithoutTheFaults(Path file) {
-    ScenarioSpec scenario = withoutFaults(ScenarioTests.readSpec(file));
-    RunVerdict verdict = RunVerdict.of(scenario, ScenarioRun.run(scenario, QUICK.toSettings()));
+    ScenarioSpec scenario = withoutFaults(ScenarioTests.read(file));
+    RunVerdict verdict = RunVerdict.of(scenario, ScenarioRunner.run(scenario, QUICK));
 
     boolean noticed =
         scenario.verdict() instanceof ExpectedVerdict.Holds

@@ -1,10 +1,10 @@
 package dev.swarmsim.verdict;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
  * conditions, it records facts after every event and judges afterwards. It takes the ids of steps
  * from the text, and uses no verdict of the run.
  */
-final class SecondOpinion implements ClusterObserver {
+final class SecondOpinion implements Observer {
   private static final Pattern ID = Pattern.compile("\\b(from|after|time|to): ([a-z][a-z0-9-]*)");
 
   /** Longer than the eviction of a pod from a lost node. */
@@ -50,7 +50,7 @@ final class SecondOpinion implements ClusterObserver {
     var facts = new HashSet<Fact>();
     scenario.expect().claims().forEach(claim -> facts.addAll(claim.that().facts()));
     facts.remove(Fact.Plain.TIME);
-    ScenarioRun run = ScenarioRun.open(scenario, RunSettings.DEFAULT.watchedBy(this));
+    ScenarioRun run = ScenarioRun.open(scenario, RunOptions.DEFAULT.watchedBy(this));
     run.stage().afterEachEvent(() -> record(run.stage().facts(), facts));
     while (run.step()) {
       // Each event is recorded.
@@ -60,7 +60,7 @@ final class SecondOpinion implements ClusterObserver {
 
   static Optional<ScenarioSpec> read(String text) {
     try {
-      return Optional.of(Orchestrators.parser().read("spoiled", text));
+      return Optional.of(ScenarioRunner.reader().read("spoiled", text));
     } catch (ScenarioException invalid) {
       return Optional.empty();
     }

@@ -3,10 +3,10 @@ package dev.swarmsim.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.SwarmCampaign;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -41,8 +41,7 @@ class ShrunkCauseTest {
         SwarmCampaign.of(original)
             .shrink(original.seed())
             .orElseThrow(() -> new AssertionError("it holds: " + known.text()))
-            .scenario()
-            .toSpec();
+            .scenario();
 
     String file = ":\n" + ScenarioWriter.write(shrunk);
     if (known.without(shrunk).steps().equals(shrunk.steps())) {
@@ -57,6 +56,6 @@ class ShrunkCauseTest {
 
   /** Without the cause, the run may end before the cluster has reacted to a harmless step. */
   private static boolean passes(ScenarioSpec scenario) {
-    return ScenarioRun.run(scenario, RunSettings.DEFAULT).failure().isEmpty();
+    return ScenarioRunner.run(scenario, RunOptions.DEFAULT).failure().isEmpty();
   }
 }

@@ -7,12 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.cli.Swarmsim;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.WorldSimulator;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.testkit.ScenarioTests;
 import dev.swarmsim.testkit.SimulatedKubernetes;
 import dev.swarmsim.testkit.SimulatedSwarm;
@@ -151,7 +150,7 @@ class SpoiledScenarioTest {
       case SCENARIO_TEST -> passes(() -> ScenarioTests.assertHolds(scenario, RunOptions.DEFAULT));
       case CAMPAIGN_TEST ->
           // A failing campaign would shrink its failure, which takes long and decides nothing here.
-          ScenarioRun.run(scenario, RunSettings.DEFAULT).failure().isEmpty()
+          ScenarioRunner.run(scenario, RunOptions.DEFAULT).failure().isEmpty()
               && passes(() -> SwarmCampaign.of(scenario).seeds(seed, seed).assertHolds());
     };
   }

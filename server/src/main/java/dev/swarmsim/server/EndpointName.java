@@ -7,7 +7,7 @@ import dev.swarmsim.server.kube.KubeApi;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -70,7 +70,7 @@ public final class EndpointName {
       LiveWorld world,
       ClusterLayout nodes,
       Set<String> names,
-      ScenarioParser reader) {
+      ScenarioReader reader) {
     if (endpoint.equals(CONTROL)) {
       return new SimulationControlApi(world, nodes, reader);
     }

@@ -12,13 +12,13 @@ import dev.swarmsim.server.kube.KubeDialect;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.swarm.EngineDialect;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -95,10 +95,10 @@ public final class EngineServer implements AutoCloseable {
     this.world.watch(this::updateListeners);
   }
 
-  private Void observeMachines(SimStage stage) {
+  private Void observeMachines(WorldStage stage) {
     listenersStale = true;
     stage.watchedBy(
-        new ClusterObserver() {
+        new Observer() {
           @Override
           public void worldChanged(WorldChange change) {
             listenersStale = true;
@@ -138,13 +138,13 @@ public final class EngineServer implements AutoCloseable {
    * @param reader parses the steps that are sent to the control port
    */
   public static BiFunction<LiveWorld, String, HttpHandler> handlers(
-      ClusterLayout nodes, ScenarioParser reader) {
+      ClusterLayout nodes, ScenarioReader reader) {
     Set<String> names = new HashSet<>(nodes.names());
     return (world, endpoint) -> EndpointName.handler(endpoint, world, nodes, names, reader);
   }
 
   /** Opens and closes listeners to match the running daemons and the published ports. */
-  private void updateListeners(SimStage stage) {
+  private void updateListeners(WorldStage stage) {
     apiServers.forEach(
         (node, listeners) -> listenersStale |= !listeners.update(KubeApi.runs(stage, node)));
     if (listenersStale) {

@@ -8,11 +8,11 @@ import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.cluster.PublishedRoutes;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.local.ContainerServers;
 import dev.swarmsim.simulator.registry.RegistryRequest;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -89,7 +89,7 @@ final class PublishedPorts {
   }
 
   /** Opens and closes listeners to match the published ports. Runs on the world's thread. */
-  void update(SimStage stage) {
+  void update(WorldStage stage) {
     SortedSet<Binding> desired = desired(stage);
     for (Binding binding : List.copyOf(open.keySet())) {
       if (!desired.contains(binding)) {
@@ -105,7 +105,7 @@ final class PublishedPorts {
     }
   }
 
-  private SortedSet<Binding> desired(SimStage stage) {
+  private SortedSet<Binding> desired(WorldStage stage) {
     if (polledAtNanos <= stage.nowNanos() - POLL_NANOS) {
       polledAtNanos = stage.nowNanos();
       ofServices.clear();
@@ -124,7 +124,7 @@ final class PublishedPorts {
     return desired;
   }
 
-  private static PublishedRoutes routes(SimStage stage) {
+  private static PublishedRoutes routes(WorldStage stage) {
     stage.orchestrator().require(Capability.PUBLISHED_PORTS, "--publish");
     return stage.cluster().containers().published();
   }

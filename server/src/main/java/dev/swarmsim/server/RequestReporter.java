@@ -4,9 +4,9 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.Map;
@@ -57,7 +57,7 @@ public final class RequestReporter implements Journal {
   }
 
   @Override
-  public long called(SimStage stage, String endpoint, HttpRequest request) {
+  public long called(WorldStage stage, String endpoint, HttpRequest request) {
     calls++;
     TypedCommand.of(stage, endpoint, request).ifPresent(this::started);
     Optional<String> node = EndpointName.node(endpoint);
@@ -135,7 +135,7 @@ public final class RequestReporter implements Journal {
   }
 
   @Override
-  public void responded(long number, SimStage stage, HttpResponse response) {
+  public void responded(long number, WorldStage stage, HttpResponse response) {
     TypedCommand command = running.remove(number);
     if (command != null) {
       recorder.diagram().commandEnded(command.ended(stage.nowNanos(), response));

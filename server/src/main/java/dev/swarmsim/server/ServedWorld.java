@@ -6,9 +6,9 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.session.StoredJournal;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.concurrent.CompletableFuture;
 
 /** Opens, starts and ends the world of a served cluster, for serve, the testkit and the sweep. */
@@ -24,8 +24,8 @@ public final class ServedWorld {
   public static SessionWorld open(
       SessionHeader header,
       ScenarioSpec scenario,
-      RunSettings options,
-      ScenarioParser reader,
+      RunOptions options,
+      ScenarioReader reader,
       Journal journal,
       boolean drawn) {
     return SessionWorld.open(

@@ -6,8 +6,8 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.kube.KubectlRequest;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.ClusterTerminal;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.text.json.Json;
@@ -28,7 +28,7 @@ record TypedCommand(long startNanos, String node, String program, String line, b
   private static final int OK = 200;
 
   /** Returns the command that a request runs on a node, if any. */
-  static Optional<TypedCommand> of(SimStage stage, String endpoint, HttpRequest request) {
+  static Optional<TypedCommand> of(WorldStage stage, String endpoint, HttpRequest request) {
     if (!endpoint.equals(EndpointName.CONTROL)
         || !request.method().equals("POST")
         || !(request.path().matches("/docker|/kubectl|/shell")
@@ -65,7 +65,7 @@ record TypedCommand(long startNanos, String node, String program, String line, b
   }
 
   /** Of a line of the shell, only the commands of clients are shown, without what is expanded. */
-  private static Optional<TypedCommand> ofShell(SimStage stage, HttpRequest request) {
+  private static Optional<TypedCommand> ofShell(WorldStage stage, HttpRequest request) {
     List<String> commands = ClusterTerminal.clientCommands(request.body());
     String node = request.parameter("on").orElse(SimulationControlApi.firstServer(stage));
     if (commands.isEmpty() || !stage.names().contains(node)) {

@@ -7,8 +7,8 @@ import dev.swarmsim.server.journal.JournalReader;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
 import java.nio.file.Path;
@@ -91,7 +91,7 @@ class BranchesTest {
         ServedSwarm.reader().read("busy", "scenario: 1\nname: busy\ncluster: {managers: 1}\n");
     try (var world =
         new LiveWorld(
-            Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(scenario.seed()), 0),
+            Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(scenario.seed()), 0),
             1,
             true,
             new ThreadedHost())) {

@@ -9,8 +9,8 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.report.ReportRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
@@ -48,7 +48,7 @@ class KubeRequestReporterTest {
                 TEXT,
                 Optional.of(new SessionHeader.Kubernetes(true))),
             scenario,
-            recorder.on(RunSettings.DEFAULT),
+            recorder.on(RunOptions.DEFAULT),
             EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
             new RequestReporter(recorder),
             true,

@@ -21,9 +21,9 @@ import dev.swarmsim.server.session.SessionReplay;
 import dev.swarmsim.server.session.SessionReplayResult;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.record.TraceBuffer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -64,7 +64,7 @@ class KubeSessionTest {
       throws IOException, ScenarioException, SessionException {
     Path file = directory.resolve("session.jsonl");
     SessionJournal journal = SessionJournal.begin(file, HEADER, Long.MAX_VALUE);
-    SessionWorld first = open(RunSettings.DEFAULT.watchedBy(journal), journal);
+    SessionWorld first = open(RunOptions.DEFAULT.watchedBy(journal), journal);
     String uid;
     try (LiveWorld live = first.live()) {
       live.runInLockstep();
@@ -75,7 +75,7 @@ class KubeSessionTest {
     journal.close();
 
     SessionFile past = JournalReader.read(file);
-    SessionWorld second = open(RunSettings.DEFAULT, Journal.NONE);
+    SessionWorld second = open(RunOptions.DEFAULT, Journal.NONE);
     try (LiveWorld live = second.live()) {
       assertTrue(second.restore(past, Long.MAX_VALUE, () -> false).same());
       live.runInLockstep();
@@ -91,7 +91,7 @@ class KubeSessionTest {
       throws IOException, ScenarioException, SessionException {
     Path file = directory.resolve("session.jsonl");
     SessionJournal journal = SessionJournal.begin(file, HEADER, Long.MAX_VALUE);
-    SessionWorld first = open(RunSettings.DEFAULT.watchedBy(journal), journal);
+    SessionWorld first = open(RunOptions.DEFAULT.watchedBy(journal), journal);
     String members;
     try (LiveWorld live = first.live()) {
       live.runInLockstep();
@@ -102,7 +102,7 @@ class KubeSessionTest {
     }
     journal.close();
 
-    SessionWorld second = open(RunSettings.DEFAULT, Journal.NONE);
+    SessionWorld second = open(RunOptions.DEFAULT, Journal.NONE);
     try (LiveWorld live = second.live()) {
       assertTrue(second.restore(JournalReader.read(file), Long.MAX_VALUE, () -> false).same());
       live.runInLockstep();
@@ -118,7 +118,7 @@ class KubeSessionTest {
       throws IOException, ScenarioException, SessionException {
     Path file = directory.resolve("session.jsonl");
     SessionJournal journal = SessionJournal.begin(file, HEADER, Long.MAX_VALUE);
-    SessionWorld first = open(RunSettings.DEFAULT.watchedBy(journal), journal);
+    SessionWorld first = open(RunOptions.DEFAULT.watchedBy(journal), journal);
     String add = "member add x --learner --peer-urls https://10.9.9.%d:2380";
     String id;
     try (LiveWorld live = first.live()) {
@@ -137,7 +137,7 @@ class KubeSessionTest {
     }
     journal.close();
 
-    SessionWorld second = open(RunSettings.DEFAULT, Journal.NONE);
+    SessionWorld second = open(RunOptions.DEFAULT, Journal.NONE);
     second
         .cluster()
         .act(
@@ -174,7 +174,7 @@ class KubeSessionTest {
       throws IOException, ScenarioException, SessionException {
     Path file = directory.resolve("session.jsonl");
     SessionJournal journal = SessionJournal.begin(file, HEADER, Long.MAX_VALUE);
-    SessionWorld first = open(RunSettings.DEFAULT.watchedBy(journal), journal);
+    SessionWorld first = open(RunOptions.DEFAULT.watchedBy(journal), journal);
     try (LiveWorld live = first.live()) {
       live.runInLockstep();
       live.start(System::nanoTime);
@@ -191,7 +191,7 @@ class KubeSessionTest {
         SessionReplay.run(
             JournalReader.read(file),
             scenario,
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
             TraceBuffer.lastOf(0),
             true,
@@ -208,7 +208,7 @@ class KubeSessionTest {
   }
 
   private static String traceInLockstep(long realNanosPerReading) throws ScenarioException {
-    SessionWorld world = open(RunSettings.DEFAULT, Journal.NONE);
+    SessionWorld world = open(RunOptions.DEFAULT, Journal.NONE);
     var clock = new AtomicLong();
     try (LiveWorld live = world.live()) {
       live.runInLockstep();
@@ -216,11 +216,11 @@ class KubeSessionTest {
       send(world, "POST", POD);
       live.skip(10 * Times.SECOND).join();
       assertTrue(send(world, "GET", "").contains("Running"));
-      return live.enter(SimStage::traceHash).join();
+      return live.enter(WorldStage::traceHash).join();
     }
   }
 
-  private static SessionWorld open(RunSettings options, Journal journal) throws ScenarioException {
+  private static SessionWorld open(RunOptions options, Journal journal) throws ScenarioException {
     ScenarioSpec scenario = ServedSwarm.reader().read("kube.yaml", TEXT);
     return SessionWorld.open(
         HEADER,
@@ -243,7 +243,7 @@ class KubeSessionTest {
       throws IOException, ScenarioException, SessionException {
     Path file = directory.resolve("session.jsonl");
     SessionJournal journal = SessionJournal.begin(file, HEADER, Long.MAX_VALUE);
-    SessionWorld first = open(RunSettings.DEFAULT.watchedBy(journal), journal);
+    SessionWorld first = open(RunOptions.DEFAULT.watchedBy(journal), journal);
     String token;
     try (LiveWorld live = first.live()) {
       live.runInLockstep();
@@ -263,7 +263,7 @@ class KubeSessionTest {
     journal.close();
 
     assertFalse(Files.readString(file).contains(token.split("\\.", -1)[1]));
-    SessionWorld second = open(RunSettings.DEFAULT, Journal.NONE);
+    SessionWorld second = open(RunOptions.DEFAULT, Journal.NONE);
     try (LiveWorld live = second.live()) {
       assertTrue(second.restore(JournalReader.read(file), Long.MAX_VALUE, () -> false).same());
       assertEquals(List.of(), live.violations().first());

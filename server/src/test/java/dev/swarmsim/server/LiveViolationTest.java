@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
-import dev.swarmsim.simulator.run.Stage.Printed;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage.Printed;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.swarm.SwarmOption;
+import dev.swarmsim.simulator.swarm.LeaderLoops;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -69,7 +69,7 @@ class LiveViolationTest {
   private static LiveWorld broken() throws ScenarioException {
     ScenarioSpec scenario =
         ServedSwarm.reader().read("broken", "scenario: 1\nname: broken\ncluster: {managers: 1}\n");
-    RunSettings options = RunSettings.DEFAULT.with(new SwarmOption.Loops(List.of()));
+    RunOptions options = RunOptions.DEFAULT.with(new LeaderLoops(List.of()));
     return new LiveWorld(Orchestrators.open(scenario, options, 0), 0, true, new ThreadedHost());
   }
 }

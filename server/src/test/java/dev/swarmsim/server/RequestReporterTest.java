@@ -7,8 +7,8 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.report.ReportRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
@@ -35,7 +35,7 @@ class RequestReporterTest {
       SessionWorld.open(
           new SessionHeader(42, BEGINS, 1, false, ServedSwarm.BUILD, TEXT),
           scenario,
-          recorder.on(RunSettings.DEFAULT),
+          recorder.on(RunOptions.DEFAULT),
           EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
           reporter,
           true,

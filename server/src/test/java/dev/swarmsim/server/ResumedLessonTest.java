@@ -13,10 +13,10 @@ import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.lesson.LessonReader;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonPlay.Phase;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -236,7 +236,7 @@ class ResumedLessonTest {
         SessionWorld.open(
             header,
             scenario,
-            RunSettings.DEFAULT.watchedBy(journal),
+            RunOptions.DEFAULT.watchedBy(journal),
             EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
             journal,
             true,

@@ -14,7 +14,7 @@ import dev.swarmsim.server.session.RestoreResult;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
@@ -128,7 +128,7 @@ class ResumedTerminalTest {
     world.cluster().runFor(Times.SECOND);
     journal.close();
 
-    world = open(header(SEED, false), RunSettings.DEFAULT, Journal.NONE);
+    world = open(header(SEED, false), RunOptions.DEFAULT, Journal.NONE);
     world.restore(JournalReader.read(file()), Long.MAX_VALUE, () -> false);
 
     assertEquals("deployment.apps/web\n", out("kubectl get deployments,hpa -o name"));
@@ -146,7 +146,7 @@ class ResumedTerminalTest {
 
   private void record(String... lines) throws Exception {
     journal = SessionJournal.begin(file(), header(SEED, true), Long.MAX_VALUE);
-    world = open(header(SEED, true), RunSettings.DEFAULT.watchedBy(journal), journal);
+    world = open(header(SEED, true), RunOptions.DEFAULT.watchedBy(journal), journal);
     type("sleep 1");
     type(lines);
   }
@@ -154,7 +154,7 @@ class ResumedTerminalTest {
   /** Resumes the session after some other lines, and returns the differences that it names. */
   private List<String> resume(String... before) throws Exception {
     journal.close();
-    world = open(header(SEED + 1, true), RunSettings.DEFAULT, Journal.NONE);
+    world = open(header(SEED + 1, true), RunOptions.DEFAULT, Journal.NONE);
     for (String line : before) {
       var _ = send("/shell", line);
       world.cluster().runFor(Times.SECOND / 2);
@@ -191,7 +191,7 @@ class ResumedTerminalTest {
         seed, 3600 * Times.SECOND, 0, false, ServedSwarm.BUILD, TEXT, kubernetes);
   }
 
-  private SessionWorld open(SessionHeader header, RunSettings settings, Journal to)
+  private SessionWorld open(SessionHeader header, RunOptions settings, Journal to)
       throws ScenarioException {
     ScenarioSpec scenario = ServedSwarm.reader().read("kube.yaml", TEXT);
     worlds.add(

@@ -10,13 +10,14 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
 import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.Dialect;
 import dev.swarmsim.simulator.scenario.NodeGroup;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.time.VirtualClock;
@@ -123,7 +124,7 @@ final class ServedSwarm implements AutoCloseable {
     try {
       ScenarioSpec scenario = reader().read("served", past.header().scenario());
       Optional<SessionJournal> journal = Optional.empty();
-      RunSettings options = RunSettings.DEFAULT;
+      RunOptions options = RunOptions.DEFAULT;
       if (recording.isPresent()) {
         journal = Optional.of(SessionJournal.begin(recording.get(), past.header(), Long.MAX_VALUE));
         options = options.watchedBy(journal.get());
@@ -146,8 +147,11 @@ final class ServedSwarm implements AutoCloseable {
     }
   }
 
-  static ScenarioParser reader() {
-    return new ScenarioReader(Checks.names(), line -> Optional.empty()).parser();
+  static ScenarioReader reader() {
+    return ScenarioReader.of(
+        new Dialect(Checks.names(), line -> Optional.empty()),
+        OrchestratorProfile.SWARM,
+        OrchestratorProfile.KUBERNETES);
   }
 
   /**

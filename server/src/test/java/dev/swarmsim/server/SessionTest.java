@@ -18,9 +18,9 @@ import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionReplay;
 import dev.swarmsim.server.session.SessionReplayResult;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.record.TraceBuffer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -240,9 +240,9 @@ class SessionTest {
       LiveWorld world = swarm.world();
       var end = new AtomicReference<CompletableFuture<Long>>();
       var late = new AtomicReference<CompletableFuture<Long>>();
-      Function<SimStage, Long> ending =
+      Function<WorldStage, Long> ending =
           stage -> {
-            askElsewhere(world, SimStage::nowNanos, late);
+            askElsewhere(world, WorldStage::nowNanos, late);
             world.close();
             return stage.nowNanos();
           };
@@ -262,7 +262,7 @@ class SessionTest {
 
   private static void askElsewhere(
       LiveWorld world,
-      Function<SimStage, Long> question,
+      Function<WorldStage, Long> question,
       AtomicReference<CompletableFuture<Long>> response) {
     CompletableFuture.runAsync(() -> response.set(world.enter(question))).join();
   }
@@ -366,8 +366,8 @@ class SessionTest {
     recordedText();
     SessionFile file = JournalReader.read(directory.resolve("some.jsonl"));
     int[] made = {0};
-    RunSettings otherwise =
-        RunSettings.DEFAULT.withMembers((id, config, durable, random, nowNanos) -> {
+    RunOptions otherwise =
+        RunOptions.DEFAULT.withMembers((id, config, durable, random, nowNanos) -> {
           made[0]++;
           if (made[0] == 1) {
             random.nextLong();
@@ -439,11 +439,10 @@ class SessionTest {
   }
 
   private static SessionReplayResult replay(SessionFile file) throws Exception {
-    return replay(file, RunSettings.DEFAULT);
+    return replay(file, RunOptions.DEFAULT);
   }
 
-  private static SessionReplayResult replay(SessionFile file, RunSettings options)
-      throws Exception {
+  private static SessionReplayResult replay(SessionFile file, RunOptions options) throws Exception {
     ScenarioSpec scenario = ServedSwarm.reader().read("session", file.header().scenario());
     return SessionReplay.run(
         file,

@@ -12,7 +12,7 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +129,7 @@ class TranslatedSessionTest {
             new SessionHeader(
                 7, header.beginsNanos(), header.speed(), false, header.build(), header.scenario()),
             scenario,
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
             Journal.NONE,
             true,
@@ -173,7 +173,7 @@ class TranslatedSessionTest {
             new SessionHeader(
                 header.seed(), header.beginsNanos(), 5, true, header.build(), header.scenario()),
             scenario,
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
             Journal.NONE,
             true,

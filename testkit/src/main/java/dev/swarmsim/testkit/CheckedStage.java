@@ -1,14 +1,14 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Advances the time of a test, and builds its failures with their scenarios. */
-record CheckedStage(SimStage stage, StageDriver driver, TestRecording recording) {
+record CheckedStage(WorldStage stage, StageDriver driver, TestRecording recording) {
 
   void runFor(Duration time) {
     runTo(stage.nowNanos() + time.toNanos());

@@ -7,7 +7,7 @@ import dev.swarmsim.server.sweep.SweepResult;
 import dev.swarmsim.server.sweep.SweepSettings;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.StopRules;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
@@ -86,7 +86,7 @@ public final class ClientSweep {
    */
   public static ClientSweep of(String yaml) {
     try {
-      return of(Orchestrators.parser().read("scenario", yaml));
+      return of(ScenarioRunner.reader().read("scenario", yaml));
     } catch (ScenarioException invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }

@@ -2,7 +2,7 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.machine.CommandClient;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import java.util.Locale;
 
@@ -56,7 +56,7 @@ public final class CommandResult {
   }
 
   /** Returns its exit code and output; exit code 124 if it is still running. */
-  public Stage.Printed printed() {
+  public WorldStage.Printed printed() {
     return StageCommands.printed(result);
   }
 

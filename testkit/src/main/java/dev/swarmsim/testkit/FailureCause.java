@@ -2,18 +2,18 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cause.FailureExplanation;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.reason.FailureReason;
 import dev.swarmsim.simulator.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +40,9 @@ record FailureCause(
       return UNKNOWN;
     }
     ScenarioSpec scenario = failure.unmetScenario().get();
-    RunResult result = ScenarioRun.run(scenario, RunSettings.DEFAULT);
+    RunResult result = ScenarioRunner.run(scenario, RunOptions.DEFAULT);
     for (FailureExplanation found :
-        FailureExplainer.explain(scenario, RunSettings.DEFAULT, result)) {
+        FailureExplainer.explain(scenario, RunOptions.DEFAULT, result)) {
       if (found.reason().condition().isPresent()) {
         List<String> kinds =
             found.needed().steps().stream().map(FailureCause::kind).distinct().toList();
@@ -80,7 +80,7 @@ record FailureCause(
       return false;
     }
     var reasons = new ReasonWatch();
-    ScenarioRun.run(scenario, RunSettings.DEFAULT.watchedBy(reasons));
+    ScenarioRunner.run(scenario, RunOptions.DEFAULT.watchedBy(reasons));
     return reasons.failures().stream()
         .anyMatch(one -> one.condition().isPresent() && one.key().equals(first.key()));
   }
@@ -90,7 +90,7 @@ record FailureCause(
         scenario.steps().stream().filter(step -> !kinds.contains(kind(step))).toList();
     String title = scenario.expect().claims().getFirst().title();
     return others.size() == scenario.steps().size()
-        || ScenarioRun.run(scenario.but().steps(others).build(), RunSettings.DEFAULT)
+        || ScenarioRunner.run(scenario.but().steps(others).build(), RunOptions.DEFAULT)
             .checks()
             .stream()
             .anyMatch(check ->

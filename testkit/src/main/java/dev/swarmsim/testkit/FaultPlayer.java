@@ -2,8 +2,8 @@ package dev.swarmsim.testkit;
 
 import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.fault.PowerInjector;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import java.time.Duration;
@@ -18,7 +18,7 @@ final class FaultPlayer {
   private static final long MAX_GRACE_NANOS = Duration.ofDays(1).toNanos();
 
   private final CheckedStage test;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final TestSteps steps;
 
   /** When the last {@code inject} returned; -1 before the first. */

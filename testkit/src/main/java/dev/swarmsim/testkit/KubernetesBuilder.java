@@ -4,7 +4,6 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.scenario.ScenarioBuilder;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.UnaryOperator;
 
@@ -46,7 +45,7 @@ public final class KubernetesBuilder {
   }
 
   /** Changes any part of the scenario, such as its machines, network, disks or containers. */
-  public KubernetesBuilder with(UnaryOperator<ScenarioBuilder> change) {
+  public KubernetesBuilder with(UnaryOperator<ScenarioSpec.Builder> change) {
     machines.with(change);
     return this;
   }

@@ -3,10 +3,10 @@ package dev.swarmsim.testkit;
 import dev.swarmsim.server.observed.RecordingSecrets;
 import dev.swarmsim.server.saved.SecretFreeScenario;
 import dev.swarmsim.simulator.cause.FailureExplainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
@@ -52,7 +52,7 @@ record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> dif
       return Optional.of(secrets.unmistakable().in(hidden));
     }
     return SecretFreeScenario.of(
-            scenario.get(), RunSettings.DEFAULT.until(failedNanos + MARGIN_NANOS))
+            scenario.get(), RunOptions.DEFAULT.until(failedNanos + MARGIN_NANOS))
         .map(ScenarioWriter::write);
   }
 
@@ -62,14 +62,14 @@ record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> dif
       return List.of();
     }
     ScenarioSpec spec = scenario.orElseThrow();
-    RunResult result = ScenarioRun.run(spec, RunSettings.DEFAULT);
-    return FailureExplainer.explain(spec, RunSettings.DEFAULT, result).getFirst().lines();
+    RunResult result = ScenarioRunner.run(spec, RunOptions.DEFAULT);
+    return FailureExplainer.explain(spec, RunOptions.DEFAULT, result).getFirst().lines();
   }
 
   private static Replay run(ScenarioSpec recorded, FailedCheck check, long failedNanos) {
     String yaml = ScenarioWriter.write(recorded);
     try {
-      ScenarioSpec read = Orchestrators.parser().read("scenario", yaml);
+      ScenarioSpec read = ScenarioRunner.reader().read("scenario", yaml);
       return new Replay(
           yaml,
           Optional.of(read),
@@ -85,7 +85,7 @@ record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> dif
   private static Optional<String> compare(
       ScenarioSpec scenario, FailedCheck check, long failedNanos) {
     RunResult result =
-        ScenarioRun.run(scenario, RunSettings.DEFAULT.until(failedNanos + MARGIN_NANOS));
+        ScenarioRunner.run(scenario, RunOptions.DEFAULT.until(failedNanos + MARGIN_NANOS));
     Optional<CheckResult> first =
         result.checks().stream()
             .filter(one -> one.outcome() == CheckResult.Outcome.BROKEN)
@@ -110,8 +110,7 @@ record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> dif
   private static Optional<String> compareState(
       ScenarioSpec scenario, FailedCheck.Own own, long failedNanos) {
     ScenarioRun run =
-        ScenarioRun.open(
-            scenario, RunSettings.DEFAULT.until(failedNanos + scenario.steps().size()));
+        ScenarioRun.open(scenario, RunOptions.DEFAULT.until(failedNanos + scenario.steps().size()));
     while (run.step()) {
       // Only the final state matters.
     }

@@ -5,14 +5,12 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cause.FailureExplanation;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -65,12 +63,11 @@ public final class ScenarioTests {
         file.getFileName().toString(),
         file.toUri(),
         Stream.concat(
-            Stream.of(dynamicTest("its own seed", () -> assertHolds(readSpec(file), options))),
+            Stream.of(dynamicTest("its own seed", () -> assertHolds(read(file), options))),
             LongStream.of(seeds)
                 .mapToObj(seed ->
                     dynamicTest(
-                        "seed " + seed,
-                        () -> assertHolds(readSpec(file), options.withSeed(seed))))));
+                        "seed " + seed, () -> assertHolds(read(file), options.withSeed(seed))))));
   }
 
   /**
@@ -81,10 +78,9 @@ public final class ScenarioTests {
    *     that did not pass
    */
   public static RunResult assertHolds(ScenarioSpec scenario, RunOptions options) {
-    RunResult result = ScenarioRun.run(scenario, options.toSettings());
+    RunResult result = ScenarioRunner.run(scenario, options);
     if (!result.held()) {
-      throw new AssertionError(
-          report(result, FailureExplainer.explain(scenario, options.toSettings(), result)));
+      throw new AssertionError(report(result, FailureExplainer.explain(scenario, options, result)));
     }
     result.findings().forEach(finding -> System.err.println(result.scenario() + ": " + finding));
     for (CheckResult check : result.checks()) {
@@ -107,9 +103,9 @@ public final class ScenarioTests {
    * @throws AssertionError if it is invalid; lists all errors
    * @throws UncheckedIOException if it cannot be read
    */
-  public static ScenarioSpec readSpec(Path file) {
+  public static ScenarioSpec read(Path file) {
     try {
-      return Orchestrators.parser().read(file);
+      return ScenarioRunner.reader().read(file);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     } catch (ScenarioException invalid) {
@@ -155,15 +151,5 @@ public final class ScenarioTests {
         check.timeNanos().orElse(0L) / NANOS,
         check.name(),
         String.join("\n    ", FailureExplanation.linesFor(check, explanations)));
-  }
-
-  /** Like {@link #assertHolds(ScenarioSpec, RunOptions)}. */
-  public static RunResult assertHolds(Scenario scenario, RunOptions options) {
-    return assertHolds(scenario.toSpec(), options);
-  }
-
-  /** Like {@link #readSpec}, for a scenario of a built-in orchestrator. */
-  public static Scenario read(Path file) {
-    return Scenario.of(readSpec(file));
   }
 }

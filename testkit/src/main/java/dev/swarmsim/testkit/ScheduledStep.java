@@ -1,6 +1,5 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.cluster.steps.StepContext;
@@ -8,6 +7,7 @@ import dev.swarmsim.simulator.cluster.steps.StepRunner;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.testkit.CommandResult.Outcome;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /** A fault or command in a stage's event queue, and the evidence of what it did. */
 final class ScheduledStep {
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Step step;
   private final int number;
   private final Situations situations;
@@ -35,7 +35,7 @@ final class ScheduledStep {
    * @param problems receives the step's check if it fails or is left untested
    */
   ScheduledStep(
-      SimStage stage,
+      WorldStage stage,
       Step step,
       int number,
       Situations situations,

@@ -11,10 +11,9 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -90,7 +89,7 @@ public final class ServedCluster implements AutoCloseable {
               header,
               scenario,
               driver.watching(options),
-              Orchestrators.parser(),
+              ScenarioRunner.reader(),
               journal,
               /* drawn= */ true);
       this.live = world.live();
@@ -236,7 +235,8 @@ public final class ServedCluster implements AutoCloseable {
 
   private String command(String client, String line) {
     JsonView end = JsonView.of(Json.parse(control("/" + client, Map.of(), line)));
-    var printed = new Stage.Printed((int) end.number("exit"), end.text("out"), end.text("err"));
+    var printed =
+        new WorldStage.Printed((int) end.number("exit"), end.text("out"), end.text("err"));
     return onStage(stage -> driver.output(stage, client + " " + line, printed));
   }
 
@@ -313,7 +313,7 @@ public final class ServedCluster implements AutoCloseable {
   /** Skips virtual time until a condition holds, and fails after a limit of virtual time. */
   public ServedCluster eventually(Duration within, String condition) {
     Condition that = driver.read(condition);
-    long endNanos = onStage(Stage::nowNanos) + within.toNanos();
+    long endNanos = onStage(WorldStage::nowNanos) + within.toNanos();
     ClaimWatch watch =
         onStage(stage -> start(stage, Claim.eventually(stage.nowNanos(), endNanos, that, 0)));
     return skipUntilDecided(that, watch, "");
@@ -357,7 +357,7 @@ public final class ServedCluster implements AutoCloseable {
     return this;
   }
 
-  private ClaimWatch start(SimStage stage, Claim claim) {
+  private ClaimWatch start(WorldStage stage, Claim claim) {
     ClaimWatch watch = driver.watch(stage, claim);
     if (claim.toNanos() <= stage.nowNanos()) {
       watch.end();
@@ -419,7 +419,7 @@ public final class ServedCluster implements AutoCloseable {
   }
 
   /** An assertion that fails on the world's thread must not stop the world. */
-  private <T> T onStage(Function<SimStage, T> task) {
+  private <T> T onStage(Function<WorldStage, T> task) {
     return join(
         live.enterAsync(
             stage -> CompletableFuture.supplyAsync(() -> task.apply(stage), Runnable::run)));

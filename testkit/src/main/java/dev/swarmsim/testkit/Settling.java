@@ -1,8 +1,8 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.diagnosis.ReactionWait;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.time.Instants;
 import java.util.List;
@@ -13,11 +13,11 @@ import java.util.Optional;
  * scenario, the end is a minute after the deadline, or later if the cluster has not reacted yet.
  */
 final class Settling {
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Claim claim;
   private final ReactionWait wait;
 
-  Settling(SimStage stage, Claim claim) {
+  Settling(WorldStage stage, Claim claim) {
     this.stage = stage;
     this.claim = claim;
     this.wait = new ReactionWait(stage.cluster(), List.of(claim.that()));

@@ -1,9 +1,7 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.run.ClusterStage;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +14,7 @@ import java.util.stream.Stream;
  */
 public final class SimulatedKubernetes {
   private final SteppedCluster driver;
-  private final SimStage stage;
+  private final WorldStage stage;
 
   SimulatedKubernetes(ScenarioSpec scenario, RunOptions options) {
     this.driver = SteppedCluster.start(scenario, options);
@@ -34,9 +32,9 @@ public final class SimulatedKubernetes {
   }
 
   /** Returns the underlying stage, for operations that this class does not offer. */
-  public ClusterStage stage() {
+  public WorldStage stage() {
     driver.recording().omit("any change made through stage()");
-    return ClusterStage.of(stage);
+    return stage;
   }
 
   /** Returns the seed of all random streams. */
@@ -65,7 +63,7 @@ public final class SimulatedKubernetes {
    *
    * @return its exit code and output; exit code 124 after a timeout of two minutes of virtual time
    */
-  public Stage.Printed kubectlOn(String node, String line) {
+  public WorldStage.Printed kubectlOn(String node, String line) {
     return driver.command("kubectl", node, line);
   }
 
@@ -84,7 +82,7 @@ public final class SimulatedKubernetes {
   }
 
   /** Like {@link #kubectlOn}, for etcdctl. The command may fail. */
-  public Stage.Printed etcdctlOn(String node, String line) {
+  public WorldStage.Printed etcdctlOn(String node, String line) {
     return driver.command("etcdctl", node, line);
   }
 
@@ -97,7 +95,7 @@ public final class SimulatedKubernetes {
   }
 
   /** Like {@link #kubectlOn}, for kubeadm. The command may fail. */
-  public Stage.Printed kubeadmOn(String node, String line) {
+  public WorldStage.Printed kubeadmOn(String node, String line) {
     return driver.command("kubeadm", node, line);
   }
 

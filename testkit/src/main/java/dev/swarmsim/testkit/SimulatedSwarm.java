@@ -1,8 +1,5 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.run.ClusterStage;
-import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -21,13 +18,11 @@ import java.util.Optional;
  */
 public final class SimulatedSwarm {
   private final SteppedCluster driver;
-  private final SimStage stage;
-  private final WorldStage released;
+  private final WorldStage stage;
 
   SimulatedSwarm(SwarmBuilder made) {
     this.driver = SteppedCluster.start(scenario(made), made.options());
     this.stage = driver.stage();
-    this.released = (WorldStage) ClusterStage.of(stage);
   }
 
   static ScenarioSpec scenario(SwarmBuilder made) {
@@ -47,7 +42,7 @@ public final class SimulatedSwarm {
   /** Returns the underlying stage, for operations that this class does not offer. */
   public WorldStage stage() {
     driver.recording().omit("any change made through stage()");
-    return released;
+    return stage;
   }
 
   /** Returns the seed of all random streams. */
@@ -71,7 +66,7 @@ public final class SimulatedSwarm {
    *
    * @return its exit code and output; exit code 124 after a timeout of two minutes of virtual time
    */
-  public Stage.Printed dockerOn(String node, String line) {
+  public WorldStage.Printed dockerOn(String node, String line) {
     return driver.command("docker", node, line);
   }
 
@@ -150,35 +145,13 @@ public final class SimulatedSwarm {
   }
 
   /**
-   * Injects a fault.
-   *
-   * @deprecated use {@link #inject(String)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Error Prone's annotations are not a dependency.
-  public SimulatedSwarm suffer(String step) {
-    return inject(step);
-  }
-
-  /**
-   * Injects a sequence of faults.
-   *
-   * @deprecated use {@link #inject(FaultSchedule)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Error Prone's annotations are not a dependency.
-  public SimulatedSwarm suffer(FaultSchedule schedule) {
-    return inject(schedule);
-  }
-
-  /**
    * Ends all faults: restores links, disks, registries and clocks, resumes paused machines and
    * starts stopped ones.
    */
   public SimulatedSwarm heal() {
     driver.recording().addHeal(stage.nowNanos());
-    released.faults().heal(Optional.empty());
-    released.faults().revive(stage.names());
+    stage.view().faults().heal(Optional.empty());
+    stage.view().faults().revive(stage.names());
     return this;
   }
 

@@ -1,7 +1,7 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -39,19 +39,19 @@ final class Situations {
           .flatMap(Function.identity())
           .toList();
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Marks marks;
   private final Set<String> reached = new HashSet<>();
   private final Map<String, Condition> watched = new TreeMap<>();
   private final List<Predicate<String>> listeners = new ArrayList<>();
 
-  private Situations(SimStage stage, Marks marks) {
+  private Situations(WorldStage stage, Marks marks) {
     this.stage = stage;
     this.marks = marks;
   }
 
   /** Starts to report, with marks that have observed the stage from its start. */
-  static Situations of(SimStage stage, Marks marks) {
+  static Situations of(WorldStage stage, Marks marks) {
     var situations = new Situations(stage, marks);
     marks.reportTo(stage.cluster(), situations::report);
     return situations;

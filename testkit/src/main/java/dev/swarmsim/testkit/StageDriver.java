@@ -1,16 +1,14 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.StageSteps;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -59,8 +57,8 @@ final class StageDriver {
   }
 
   /** Returns the settings with which the stage must be opened. */
-  RunSettings watching(RunOptions options) {
-    return options.toSettings().loggedTo(this::append).watchedBy(names);
+  RunOptions watching(RunOptions options) {
+    return options.loggedTo(this::append).watchedBy(names);
   }
 
   /** Keeps a line for the message of a failure, and prints a warning immediately. */
@@ -92,27 +90,27 @@ final class StageDriver {
   }
 
   /** Returns the output of a command that must have succeeded. */
-  String output(Stage stage, String command, Stage.Printed printed) {
+  String output(WorldStage stage, String command, WorldStage.Printed printed) {
     if (printed.exitCode() != 0) {
       throw failure(stage, exitText(command, printed));
     }
     return printed.stdout();
   }
 
-  static String exitText(String command, Stage.Printed printed) {
+  static String exitText(String command, WorldStage.Printed printed) {
     return "%s ended with exit code %s: %s"
         .formatted(command, printed.exitCode(), printed.stderr().strip());
   }
 
   /** Evaluates a condition, and warns if it names a workload that has never existed. */
-  boolean holds(Stage stage, String condition) {
+  boolean holds(WorldStage stage, String condition) {
     Condition that = read(condition);
     missingName(that).ifPresent(why -> warn(that.text() + ": " + why));
     return that.holds(stage.facts());
   }
 
   /** Ends a watch, and fails unless its claim has been tested and has held. */
-  void requireHeld(Stage stage, Condition that, ClaimWatch watch, String when) {
+  void requireHeld(WorldStage stage, Condition that, ClaimWatch watch, String when) {
     CheckResult result = watch.end();
     if (result.outcome() != CheckResult.Outcome.HELD) {
       throw failure(stage, unmet(that, result, when));
@@ -132,7 +130,7 @@ final class StageDriver {
    * Fails for an expectation that was not tested. In a property another try may test it, so the
    * property decides at its end.
    */
-  void requireTested(Stage stage, String expectation, Optional<String> whyNot) {
+  void requireTested(WorldStage stage, String expectation, Optional<String> whyNot) {
     Optional<PropertyTry> property = PropertyTry.current();
     if (optional) {
       whyNot.ifPresent(why -> warn(RunResult.NOT_CHECKED + expectation + ": " + why));
@@ -157,7 +155,7 @@ final class StageDriver {
     }
   }
 
-  ClaimWatch watch(SimStage stage, Claim claim) {
+  ClaimWatch watch(WorldStage stage, Claim claim) {
     names.watch(claim.that());
     return new ClaimWatch(stage.cluster(), claim, result -> {});
   }
@@ -165,7 +163,7 @@ final class StageDriver {
   /**
    * @param stays empty for an open span, which {@link Settling} ends
    */
-  Claim settling(Stage stage, Duration within, Optional<Duration> stays, String condition) {
+  Claim settling(WorldStage stage, Duration within, Optional<Duration> stays, String condition) {
     if (!within.isPositive() || stays.filter(Duration::isNegative).isPresent()) {
       throw new IllegalArgumentException(
           "settles needs a positive time limit, and a time to stay true that is not negative");
@@ -207,13 +205,13 @@ final class StageDriver {
   /** Reads a step that is written as in a scenario, without its time. */
   static Step step(ClusterLayout cluster, String text, String id, long atNanos) {
     try {
-      return Orchestrators.parser().step(cluster, text, id, atNanos);
+      return ScenarioRunner.reader().step(cluster, text, id, atNanos);
     } catch (ScenarioException invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
 
-  AssertionError failure(Stage stage, String text) {
+  AssertionError failure(WorldStage stage, String text) {
     return new AssertionError(
         "%s%n  at %s of virtual time, seed %s; last log lines:%n%s"
             .formatted(

@@ -45,7 +45,14 @@ final class StepOrder {
     for (Step step : scenario.steps()) {
       steps.add(
           new Step(
-              step.id(), step.atNanos(), step.action(), step.forNanos(), 0, step.mayFail(), when));
+              step.id(),
+              step.atNanos(),
+              step.action(),
+              step.forNanos(),
+              0,
+              step.mayFail(),
+              when,
+              false));
     }
     return scenario.but().steps(steps).build();
   }

@@ -1,14 +1,12 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.cluster.steps.StepVerdict;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Fault;
@@ -44,7 +42,7 @@ final class SteppedCluster {
 
   private final StageDriver driver;
   private final TestRecording recording;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Situations situations;
   private final TestSteps steps;
   private final CheckedStage test;
@@ -69,9 +67,9 @@ final class SteppedCluster {
     this.driver = new StageDriver(scenario, options, 0);
     this.recording = new TestRecording(scenario, options);
     var marks = new Marks();
-    RunSettings settings = driver.watching(options).watchedBy(recording).watchedBy(marks);
+    RunOptions settings = driver.watching(options).watchedBy(recording).watchedBy(marks);
     this.stage =
-        SimStage.forTest(Orchestrators.plugin(scenario.orchestrator()), scenario, settings);
+        WorldStage.forTest(Orchestrators.plugin(scenario.orchestrator()), scenario, settings);
     this.situations = Situations.of(stage, marks);
     this.steps = new TestSteps(stage, recording, situations);
     this.test = new CheckedStage(stage, driver, recording);
@@ -120,7 +118,7 @@ final class SteppedCluster {
         .require(situation, percent);
   }
 
-  SimStage stage() {
+  WorldStage stage() {
     return stage;
   }
 
@@ -135,10 +133,10 @@ final class SteppedCluster {
   // ---- Commands
 
   /** Runs a command that may fail. */
-  Stage.Printed command(String program, String node, String line) {
+  WorldStage.Printed command(String program, String node, String line) {
     recording.addCommand(
         stage.nowNanos() + StageCommands.STARTS_NANOS, program, stage.nodeName(node), line);
-    Stage.Printed printed =
+    WorldStage.Printed printed =
         test.checked(() -> stage.commands().run(program, node, line, COMMAND_TIMEOUT_NANOS));
     if (printed.exitCode() == StageCommands.TIMED_OUT) {
       recording.omit("the timeout of \"%s %s\"".formatted(program, Passwords.hide(line)));
@@ -149,7 +147,7 @@ final class SteppedCluster {
   /** Runs a command that must succeed, and returns its standard output. */
   String output(String program, String node, String line) {
     int index = recording.size();
-    Stage.Printed printed = command(program, node, line);
+    WorldStage.Printed printed = command(program, node, line);
     if (printed.exitCode() != 0) {
       String error = printed.exitCode() == StageCommands.TIMED_OUT ? "" : printed.stderr().strip();
       throw test.failure(

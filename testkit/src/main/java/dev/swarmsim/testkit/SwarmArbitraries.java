@@ -1,7 +1,7 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
@@ -27,12 +27,12 @@ public final class SwarmArbitraries {
    * @param maxManagers 1 or more
    * @param maxWorkers 0 or more
    */
-  public static Arbitrary<ClusterPlan> clusters(int maxManagers, int maxWorkers) {
+  public static Arbitrary<ClusterLayout> clusters(int maxManagers, int maxWorkers) {
     return Combinators.combine(
             Arbitraries.integers().between(1, maxManagers),
             Arbitraries.integers().between(0, maxWorkers))
         .as((managers, workers) ->
-            new ClusterPlan(NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(0)));
+            ClusterLayout.of(NodeGroup.of(managers), NodeGroup.of(workers), NodeGroup.of(0)));
   }
 
   /**

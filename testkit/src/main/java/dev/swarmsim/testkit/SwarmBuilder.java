@@ -4,12 +4,9 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.check.CustomCheck;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.scenario.Scenario;
-import dev.swarmsim.simulator.scenario.ScenarioBuilder;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
@@ -51,11 +48,6 @@ public final class SwarmBuilder {
     return this;
   }
 
-  /** Like {@link #cluster(ClusterLayout)}. */
-  public SwarmBuilder cluster(ClusterPlan cluster) {
-    return cluster(cluster.toLayout());
-  }
-
   /** Overrides Docker's default settings. */
   public SwarmBuilder settings(Settings settings) {
     return with(change -> change.settings(settings));
@@ -83,8 +75,8 @@ public final class SwarmBuilder {
   }
 
   /** Changes any other part of the scenario, such as its network, disks or containers. */
-  public SwarmBuilder with(UnaryOperator<ScenarioBuilder> change) {
-    scenario = change.apply(Scenario.of(scenario).but()).build().toSpec();
+  public SwarmBuilder with(UnaryOperator<ScenarioSpec.Builder> change) {
+    scenario = change.apply(scenario.but()).build();
     return this;
   }
 
@@ -110,10 +102,6 @@ public final class SwarmBuilder {
   /** Forms the swarm, and serves it to real clients until it is closed. */
   public ServedCluster serve() {
     return new ServedCluster(scenario, options(), false);
-  }
-
-  long seed() {
-    return options.seed().orElse(scenario.seed());
   }
 
   ScenarioSpec scenario() {

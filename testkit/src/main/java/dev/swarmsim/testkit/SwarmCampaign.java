@@ -2,21 +2,20 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.server.saved.SecretFreeScenario;
 import dev.swarmsim.simulator.campaign.Campaign;
+import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
-import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.campaign.RunRecord;
 import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.StopRules;
-import dev.swarmsim.simulator.campaign.TestedRun;
 import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.check.CustomCheck;
+import dev.swarmsim.simulator.check.CustomChecks;
 import dev.swarmsim.simulator.cluster.steps.FailureText;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeedRange;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
@@ -25,9 +24,7 @@ import dev.swarmsim.simulator.shrink.ResolvedScenarios;
 import dev.swarmsim.simulator.shrink.ShrinkDeadline;
 import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
-import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.WorldTrial;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -71,13 +68,14 @@ public final class SwarmCampaign {
    * Returns a copy with an additional check; the factory must return a new instance on each call.
    */
   public SwarmCampaign checkedBy(Supplier<? extends CustomCheck> check) {
+    var _ = CustomChecks.kind(check); // An invalid name would otherwise fail each seed.
     return new SwarmCampaign(scenario, seeds, options.checkedBy(check));
   }
 
   /** Runs all seeds, and returns the verdicts and the failures by kind. */
   public CampaignTotals run() {
     var totals = new CampaignTotals();
-    runUntil(Long.MAX_VALUE, totals::addTested);
+    runUntil(Long.MAX_VALUE, totals::add);
     return totals;
   }
 
@@ -93,7 +91,7 @@ public final class SwarmCampaign {
     runUntil(
         1,
         run -> {
-          totals.addTested(run);
+          totals.add(run);
           if (run.result().verdict() != RunRecord.Verdict.HELD) {
             failed.put(run.result().seed(), run.result());
           }
@@ -107,17 +105,13 @@ public final class SwarmCampaign {
 
   /** Shrinks the failure of a seed, for five minutes at most; empty if the seed does not fail. */
   public Optional<ShrinkResult> shrink(long seed) {
-    return shrunk(seed).map(ShrunkScenario::toResult);
-  }
-
-  private Optional<ShrunkScenario> shrunk(long seed) {
     var deadline = ShrinkDeadline.after(System::nanoTime, SHRINK_LIMIT.toNanos(), () -> false);
     try (ExecutorService threads = Executors.newFixedThreadPool(jobs)) {
       return new Shrinker(
-              new WorldTrial(ScenarioRun::run, options.toSettings()),
-              from -> ResolvedScenarios.of(from, ScenarioRun::run, options.toSettings()),
-              (from, stopped) -> FailureExplainer.keptSteps(from, options.toSettings(), stopped),
-              Orchestrators.parser(),
+              new WorldTrial(ScenarioRunner::run, options),
+              from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
+              (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
+              ScenarioRunner.reader(),
               new OrderedExecutor(threads, jobs, deadline),
               progress -> {})
           .shrink(scenario.but().seed(seed).build());
@@ -125,8 +119,8 @@ public final class SwarmCampaign {
   }
 
   private String report(RunRecord run) {
-    Optional<ShrunkScenario> shrunk =
-        run.verdict() == RunRecord.Verdict.BROKEN ? shrunk(run.seed()) : Optional.empty();
+    Optional<ShrinkResult> shrunk =
+        run.verdict() == RunRecord.Verdict.BROKEN ? shrink(run.seed()) : Optional.empty();
     Failure failure = run.failure().orElseThrow();
     return "%s does not hold with seed %s: %s"
             .formatted(
@@ -134,12 +128,12 @@ public final class SwarmCampaign {
                 run.seed(),
                 FailureText.once(failure.check() + ": " + failure.text()))
         + shrunk
-            .flatMap(result -> SecretFreeScenario.of(result.scenario(), options.toSettings()))
+            .flatMap(result -> SecretFreeScenario.of(result.scenario(), options))
             .map(hidden -> "\nshrunk to:\n" + ScenarioWriter.write(hidden))
             .orElse("");
   }
 
-  private void runUntil(long failures, Consumer<TestedRun> results) {
+  private void runUntil(long failures, Consumer<CampaignRun> results) {
     // Stopping the pool after an interrupt, such as a test's timeout, interrupts its threads.
     var rules =
         new StopRules(Long.MAX_VALUE, failures, () -> Thread.currentThread().isInterrupted());
@@ -148,7 +142,7 @@ public final class SwarmCampaign {
             List.of(new SeededScenario(scenario, seeds)),
             Shard.WHOLE,
             rules,
-            options.toSettings(),
+            options,
             System::nanoTime);
     ExecutorService threads = Executors.newFixedThreadPool(jobs);
     try {
@@ -159,18 +153,5 @@ public final class SwarmCampaign {
     } finally {
       threads.shutdownNow();
     }
-  }
-
-  /** Like {@link #of(ScenarioSpec)}. */
-  public static SwarmCampaign of(Scenario scenario) {
-    return of(scenario, RunOptions.DEFAULT);
-  }
-
-  /** Like {@link #of(ScenarioSpec, RunOptions)}. */
-  public static SwarmCampaign of(Scenario scenario, RunOptions options) {
-    // The released record cannot say that the built-in campaign may leave something untested.
-    boolean builtIn =
-        scenario.name().equals(DefaultCampaign.NAME) && scenario.equals(DefaultCampaign.scenario());
-    return of(builtIn ? DefaultCampaign.spec() : scenario.toSpec(), options);
   }
 }

@@ -1,6 +1,6 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClockFault;
@@ -25,7 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Records what a test does to its cluster, as a scenario. */
-final class TestRecording implements ClusterObserver {
+final class TestRecording implements Observer {
   private final ScenarioSpec setup;
   private final List<Step> steps = new ArrayList<>();
   private final SortedMap<String, String> files;
@@ -50,7 +50,7 @@ final class TestRecording implements ClusterObserver {
     if (!options.members().equals(RunOptions.DEFAULT.members())) {
       omit("the test's own Raft members");
     }
-    if (!options.toSettings().options().isEmpty()) {
+    if (!options.options().isEmpty()) {
       omit("the test's own checks or control loops");
     }
   }

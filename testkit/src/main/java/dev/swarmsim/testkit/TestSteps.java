@@ -1,7 +1,7 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
  * their results.
  */
 final class TestSteps {
-  private final SimStage stage;
+  private final WorldStage stage;
   private final TestRecording recording;
   private final Situations situations;
   private final List<ScheduledStep> faults = new ArrayList<>();
@@ -43,7 +43,7 @@ final class TestSteps {
     }
   }
 
-  TestSteps(SimStage stage, TestRecording recording, Situations situations) {
+  TestSteps(WorldStage stage, TestRecording recording, Situations situations) {
     this.stage = stage;
     this.recording = recording;
     this.situations = situations;

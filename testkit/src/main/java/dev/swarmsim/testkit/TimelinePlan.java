@@ -1,7 +1,7 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.simulator.cluster.steps.StepVerdict;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
@@ -60,7 +60,7 @@ final class TimelinePlan {
 
   SwarmPlan.Kind kind(String text) {
     try {
-      return Orchestrators.parser().randomKind(cluster, text);
+      return ScenarioRunner.reader().randomKind(cluster, text);
     } catch (ScenarioException invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
@@ -69,7 +69,7 @@ final class TimelinePlan {
   Target target(String text) {
     try {
       return ActionTargets.of(
-              Orchestrators.parser().step(cluster, "{crash: " + text + "}", "", 0).action())
+              ScenarioRunner.reader().step(cluster, "{crash: " + text + "}", "", 0).action())
           .getFirst();
     } catch (ScenarioException invalid) {
       Problem first = invalid.problems().getFirst();

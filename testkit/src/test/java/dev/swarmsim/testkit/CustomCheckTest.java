@@ -12,10 +12,11 @@ import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,7 @@ class CustomCheckTest {
                 "a service"));
   }
 
-  private static Scenario scenario() throws ScenarioException {
+  private static ScenarioSpec scenario() throws ScenarioException {
     return ScenarioRunner.reader()
         .read(
             "test",
@@ -70,9 +71,7 @@ class CustomCheckTest {
   void checkStaysWhenObserversAreRemoved() throws ScenarioException {
     RunOptions options = RunOptions.DEFAULT.checkedBy(CustomCheckTest::noServices);
 
-    assertEquals(
-        "always no-services",
-        run(options.but().unwatched().build()).failure().orElseThrow().check());
+    assertEquals("always no-services", run(options.unwatched()).failure().orElseThrow().check());
   }
 
   @Test
@@ -91,11 +90,13 @@ class CustomCheckTest {
   }
 
   @Test
-  void invalidAndBuiltInNamesAreRejected() {
+  void invalidAndBuiltInNamesAreRejected() throws ScenarioException {
+    SwarmCampaign campaign = SwarmCampaign.of(scenario());
     for (String name : List.of("", "My check", "log-matching")) {
-      assertThrows(
-          IllegalArgumentException.class,
-          () -> RunOptions.DEFAULT.checkedBy(() -> new OnCommit(name, commit -> {})));
+      Supplier<CustomCheck> check = () -> new OnCommit(name, _ -> {});
+
+      assertThrows(IllegalArgumentException.class, () -> run(RunOptions.DEFAULT.checkedBy(check)));
+      assertThrows(IllegalArgumentException.class, () -> campaign.checkedBy(check));
     }
   }
 

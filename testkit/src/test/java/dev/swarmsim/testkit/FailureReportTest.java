@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.Settings;
@@ -104,7 +104,7 @@ class FailureReportTest {
 
   private static Settings halfIsAQuorum() {
     try {
-      return Orchestrators.parser()
+      return ScenarioRunner.reader()
           .read("half", "{scenario: 1, name: half, cluster: {managers: 4, quorum-rule: half}}")
           .settings();
     } catch (ScenarioException invalid) {

@@ -36,7 +36,7 @@ final class Failures {
   /** Asserts that a message names a scenario that fails, and returns that. */
   static ScenarioSpec assertReproduces(String message) {
     assertContains("it fails in the same way", message);
-    ScenarioSpec scenario = ScenarioTests.readSpec(file(message));
+    ScenarioSpec scenario = ScenarioTests.read(file(message));
     assertThrows(
         AssertionError.class, () -> ScenarioTests.assertHolds(scenario, RunOptions.DEFAULT));
     return scenario;

@@ -4,11 +4,11 @@ import static java.time.Duration.ofMinutes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.NodeView;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.ArrayList;
@@ -175,11 +175,11 @@ class FalseClaims extends Claims {
   }
 
   /** Tests the state of each crashed node just before its crash, without the marks that time it. */
-  private static void assertNoCrash(Runnable test, BiPredicate<SimStage, NodeView> window) {
-    SimStage stage = stage();
+  private static void assertNoCrash(Runnable test, BiPredicate<WorldStage, NodeView> window) {
+    WorldStage stage = stage();
     var hits = new ArrayList<NodeView>();
     stage.watchedBy(
-        new ClusterObserver() {
+        new Observer() {
           @Override
           public void faultBegan(FaultBegan fault) {
             if (fault.action() instanceof NodeFault.Crash crash) {
@@ -194,7 +194,7 @@ class FalseClaims extends Claims {
     assertEquals(List.of(), hits);
   }
 
-  private static SimStage stage() {
+  private static WorldStage stage() {
     return PropertyTry.current().orElseThrow().clusters().getLast().stage();
   }
 }

@@ -6,17 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.KubeProgram;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
-import dev.swarmsim.simulator.world.MemberFactory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -101,8 +100,8 @@ class KubernetesArbitrariesProperties {
   }
 
   private static Optional<String> errorOf(Action action) {
-    SimStage stage =
-        Orchestrators.open(SimulatedKubernetes.of(3, 1).scenario(), RunSettings.DEFAULT, 0);
+    WorldStage stage =
+        Orchestrators.open(SimulatedKubernetes.of(3, 1).scenario(), RunOptions.DEFAULT, 0);
     var fault = new FaultSchedule.Fault(Duration.ZERO, action, Duration.ofSeconds(1));
     return stage.actStrictly(fault.step("one", stage.nowNanos()));
   }
@@ -112,7 +111,7 @@ class KubernetesArbitrariesProperties {
   @PerProperty(ExpectsOneFault.class)
   void memberThatForgetsItsLogIsFoundAndShrunk(@ForAll("schedules") FaultSchedule faults) {
     var first = new HashMap<MemberId, DurableState>();
-    MemberFactory forgetful =
+    RaftMembers forgetful =
         (id, config, durable, random, now) ->
             new RaftNode(id, config, first.computeIfAbsent(id, _ -> durable), random, now);
     SimulatedKubernetes cluster =

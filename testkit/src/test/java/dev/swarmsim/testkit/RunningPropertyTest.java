@@ -52,7 +52,7 @@ class RunningPropertyTest {
     assertInstanceOf(AssertionFailedError.class, run.error());
     assertEquals("at 0s crash leader for 1s", run.timeline().toString());
     assertContains("it reaches the same state", run.text());
-    assertEquals(1, ScenarioTests.readSpec(Failures.file(run.text())).steps().size());
+    assertEquals(1, ScenarioTests.read(Failures.file(run.text())).steps().size());
     assertContains("(" + run.tries() + ") tries", run.text());
   }
 
@@ -108,7 +108,7 @@ class RunningPropertyTest {
   }
 
   private static ClusterLayout shrunkCluster(String property) {
-    return ScenarioTests.readSpec(Failures.file(run(property).text())).cluster();
+    return ScenarioTests.read(Failures.file(run(property).text())).cluster();
   }
 
   private static PropertyRun run(String name) {

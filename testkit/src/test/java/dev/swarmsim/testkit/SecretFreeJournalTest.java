@@ -9,9 +9,9 @@ import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionReplay;
 import dev.swarmsim.server.session.SessionReplayResult;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.record.TraceBuffer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.net.URI;
@@ -41,14 +41,14 @@ class SecretFreeJournalTest {
     cluster.close();
     String text = Files.readString(file);
     SessionFile past = JournalReader.read(file);
-    ScenarioSpec scenario = Orchestrators.parser().read("header", past.header().scenario());
+    ScenarioSpec scenario = ScenarioRunner.reader().read("header", past.header().scenario());
 
     SessionReplayResult replay =
         SessionReplay.run(
             past,
             scenario,
-            RunSettings.DEFAULT,
-            EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
+            RunOptions.DEFAULT,
+            EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader()),
             TraceBuffer.lastOf(1024),
             true,
             () -> false,

@@ -13,7 +13,7 @@ import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Orchestrator;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -290,13 +290,13 @@ class ServedClusterTest {
             notes[0].getMessage().lines().findFirst().orElseThrow().replaceFirst(".*? is in ", ""),
             "session.jsonl");
     SessionFile past = JournalReader.read(journal);
-    ScenarioSpec scenario = ScenarioRunner.reader().readSpec("journal", past.header().scenario());
+    ScenarioSpec scenario = ScenarioRunner.reader().read("journal", past.header().scenario());
     SessionWorld again =
         SessionWorld.open(
             past.header(),
             scenario,
-            RunSettings.DEFAULT,
-            EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader().parser()),
+            RunOptions.DEFAULT,
+            EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader()),
             Journal.NONE,
             true,
             new ThreadedHost());

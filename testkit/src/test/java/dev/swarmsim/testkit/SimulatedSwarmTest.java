@@ -100,16 +100,6 @@ class SimulatedSwarmTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void deprecatedSufferStillInjectsFaults() {
-    SimulatedSwarm swarm = SimulatedSwarm.of(1, 1).start();
-
-    swarm.suffer("{crash: w1}");
-
-    assertFalse(swarm.stage().runs("w1"));
-  }
-
-  @Test
   void withoutALeaderCommandsRunOnAManagerOfAnyName() {
     SimulatedSwarm swarm = SimulatedSwarm.of(1, 1).start();
     swarm.docker("node promote w1");

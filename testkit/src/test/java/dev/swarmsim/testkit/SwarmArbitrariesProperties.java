@@ -3,7 +3,7 @@ package dev.swarmsim.testkit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.scenario.ClusterPlan;
+import dev.swarmsim.simulator.scenario.ClusterLayout;
 import java.time.Duration;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
@@ -13,7 +13,7 @@ import net.jqwik.api.Provide;
 
 class SwarmArbitrariesProperties {
   @Provide
-  Arbitrary<ClusterPlan> smallClusters() {
+  Arbitrary<ClusterLayout> smallClusters() {
     return SwarmArbitraries.clusters(3, 2);
   }
 
@@ -24,7 +24,7 @@ class SwarmArbitrariesProperties {
 
   @Property(tries = 15, seed = "20260101")
   void swarmConvergesAfterAnyCommands(
-      @ForAll("smallClusters") ClusterPlan cluster,
+      @ForAll("smallClusters") ClusterLayout cluster,
       @ForAll("operations") List<String> operations,
       @ForAll long seed) {
     SimulatedSwarm swarm = SimulatedSwarm.of(1, 0).cluster(cluster).seed(seed).start();

@@ -1,7 +1,5 @@
 package dev.swarmsim.browser.batch;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.page.LessonJson;
@@ -10,14 +8,16 @@ import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 public final class BatchRunner {
   private static final long COMMAND_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private Optional<SimStage> opened = Optional.empty();
+  private Optional<WorldStage> opened = Optional.empty();
   private int steps;
   private Optional<ScriptedSession> served = Optional.empty();
 
@@ -78,21 +78,21 @@ public final class BatchRunner {
   }
 
   private static ScenarioSpec parse(String text) throws ScenarioException {
-    return Orchestrators.parser().read("scenario.yaml", text);
+    return ScenarioRunner.reader().read("scenario.yaml", text);
   }
 
   private static String run(List<String> words, boolean traced) throws ScenarioException {
     var lines = new ArrayList<String>();
     var drawing = new DiagramRecorder(0);
-    RunSettings settings =
-        RunSettings.DEFAULT
+    RunOptions settings =
+        RunOptions.DEFAULT
             .watchedBy(drawing)
             .loggedTo(line -> lines.add(line.timeNanos() + " " + line.node() + " " + line.text()));
     if (words.size() > 2) {
       settings = settings.withSeed(Long.parseLong(words.get(2)));
     }
     RunResult result =
-        ScenarioRun.run(parse(words.get(1)), traced ? settings.withTrace(lines::add) : settings);
+        ScenarioRunner.run(parse(words.get(1)), traced ? settings.withTrace(lines::add) : settings);
     result
         .checks()
         .forEach(check ->
@@ -124,7 +124,7 @@ public final class BatchRunner {
         };
     var rehearsal =
         new LessonRehearsal(
-            LessonLibrary.script(name, Orchestrators.parser()).orElseThrow(), 1, () -> false);
+            LessonLibrary.script(name, ScenarioRunner.reader()).orElseThrow(), 1, () -> false);
     List<List<Integer>> paths = rehearsal.paths();
     for (List<Integer> path :
         paths.size() == 1 ? paths : List.of(paths.getFirst(), paths.getLast())) {
@@ -134,13 +134,13 @@ public final class BatchRunner {
   }
 
   private String open(String scenario) throws ScenarioException {
-    opened = Optional.of(Orchestrators.open(parse(scenario), RunSettings.DEFAULT, 0));
+    opened = Optional.of(Orchestrators.open(parse(scenario), RunOptions.DEFAULT, 0));
     steps = 0;
     return state(stage());
   }
 
   private String type(String program, String node, String line, List<String> pathsAndContents) {
-    SimStage stage = stage();
+    WorldStage stage = stage();
     var files = new TreeMap<String, String>();
     for (int i = 0; i < pathsAndContents.size(); i += 2) {
       files.put(pathsAndContents.get(i), pathsAndContents.get(i + 1));
@@ -168,7 +168,7 @@ public final class BatchRunner {
 
   private String step(String yaml) throws ScenarioException {
     Step step =
-        Orchestrators.parser().step(stage().scenario().cluster(), yaml, "step" + ++steps, 0);
+        ScenarioRunner.reader().step(stage().scenario().cluster(), yaml, "step" + ++steps, 0);
     return stage().act(step).orElseGet(() -> state(stage()));
   }
 
@@ -177,11 +177,11 @@ public final class BatchRunner {
     return state(stage());
   }
 
-  private SimStage stage() {
+  private WorldStage stage() {
     return opened.orElseThrow(() -> new IllegalStateException("no cluster is open"));
   }
 
-  private static String state(SimStage stage) {
+  private static String state(WorldStage stage) {
     return "trace=" + stage.traceHash() + " events=" + stage.events();
   }
 }

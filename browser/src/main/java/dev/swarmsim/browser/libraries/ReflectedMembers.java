@@ -1,6 +1,5 @@
 package dev.swarmsim.browser.libraries;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CostlyEvent;
 import dev.swarmsim.simulator.run.Observer;
 import java.lang.reflect.Modifier;
@@ -25,8 +24,7 @@ public final class ReflectedMembers implements ReflectionPolicy {
     var members = new ArrayList<>(annotated(type));
     for (IntrospectMethod method : type.declaredMethods()) {
       if (isCalledByPicocli(method, type)
-          || (receivesCostlyEvent(method)
-              && isSubtype(type, ClusterObserver.class, Observer.class))) {
+          || (receivesCostlyEvent(method) && isSubtype(type, Observer.class))) {
         members.add(method);
       }
     }

@@ -1,8 +1,8 @@
 package dev.swarmsim.browser.worker;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,15 +20,15 @@ import java.util.stream.Stream;
  * <p>Shared links store the {@link #digest}. Its parts must therefore keep their order and their
  * texts, and a new part goes at the end. {@code link.js} has the names of the parts.
  */
-final class LinkOutcome implements ClusterObserver {
-  private final SimStage stage;
+final class LinkOutcome implements Observer {
+  private final WorldStage stage;
   private final Set<String> failedChecks = new TreeSet<>();
 
   /** In the order in which the commands began; -1 while a command runs. */
   private final List<Integer> exitCodes = new ArrayList<>();
 
   /** Observes a stage, which then continues after a violation. */
-  LinkOutcome(SimStage stage) {
+  LinkOutcome(WorldStage stage) {
     this.stage = stage;
     stage.violations().listen(violation -> failedChecks.add(violation.check()));
     stage.watchedBy(this);

@@ -1,17 +1,17 @@
 package dev.swarmsim.browser.worker;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import dev.swarmsim.simulator.verdict.RunVerdict;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +23,9 @@ final class ScenarioReview {
 
   private static final String FILE = "scenario";
 
-  private final ScenarioParser parser;
+  private final ScenarioReader parser;
 
-  ScenarioReview(ScenarioParser parser) {
+  ScenarioReview(ScenarioReader parser) {
     this.parser = parser;
   }
 
@@ -62,7 +62,7 @@ final class ScenarioReview {
   /** Runs a scenario as {@code swarmsim run} does, and returns the result as JSON. */
   Map<String, Object> verdict(String text) {
     ScenarioSpec scenario = requireRunnable(FILE, text);
-    RunResult result = ScenarioRun.run(scenario, RunSettings.DEFAULT);
+    RunResult result = ScenarioRunner.run(scenario, RunOptions.DEFAULT);
     RunVerdict verdict = RunVerdict.of(scenario, result);
     var remarks = new ArrayList<Map<String, Object>>();
     var evidence = new ArrayList<Map<String, Object>>();

@@ -6,16 +6,16 @@ import dev.swarmsim.server.saved.SavedScenario;
 import dev.swarmsim.server.saved.SessionScenario;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
@@ -48,14 +48,14 @@ record SharedRun(
    * Shares an exercise. That needs no replay, however long the student has worked, because the
    * lines of its answer are all the input.
    */
-  static SharedRun ofExercise(SimStage stage, Exercise exercise) {
+  static SharedRun ofExercise(WorldStage stage, Exercise exercise) {
     String text = ScenarioWriter.write(stage.scenario().with(exercise));
     return new SharedRun(text, stage.nowNanos(), stage.traceHash(), "", List.of(), true);
   }
 
   /** Shares all input of a session, also that after the link's time. */
   static SharedRun ofSession(
-      Consumer<Journal> replay, long atNanos, boolean withSecrets, ScenarioParser parser) {
+      Consumer<Journal> replay, long atNanos, boolean withSecrets, ScenarioReader parser) {
     var seen = new EventDigest(atNanos);
     var session = new SessionScenario();
     replay.accept(
@@ -72,7 +72,7 @@ record SharedRun(
           }
 
           @Override
-          public long called(SimStage stage, String endpoint, HttpRequest request) {
+          public long called(WorldStage stage, String endpoint, HttpRequest request) {
             return session.called(stage, endpoint, request);
           }
         });
@@ -92,7 +92,7 @@ record SharedRun(
   private static SharedRun play(String text, EventDigest digest, ScenarioReview review) {
     ScenarioSpec scenario =
         PlayedScenario.of(review.requireRunnable("the link", text), false).scenario();
-    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
+    WorldStage stage = Orchestrators.open(scenario, RunOptions.DEFAULT, 0);
     var outcome = new LinkOutcome(stage);
     stage.watchedBy(digest);
     stage.scheduleScenario();
@@ -115,7 +115,7 @@ record SharedRun(
   /**
    * Hashes a trace without the output of commands, which it has for steps but not for typed lines.
    */
-  private static final class EventDigest implements ClusterObserver {
+  private static final class EventDigest implements Observer {
     private static final List<String> CLIENTS =
         Orchestrators.profiles().stream().map(OrchestratorProfile::client).toList();
 

@@ -16,7 +16,7 @@ import dev.swarmsim.simulator.cluster.exercise.ExerciseMatch;
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -44,13 +44,13 @@ final class WorkerRoutes implements HttpHandler {
   private final SessionRoutes shared;
   private final Branches branches;
   private final LessonPickerRoutes lessons;
-  private final ScenarioParser parser;
+  private final ScenarioReader parser;
   private final ScenarioReview review;
 
   /** The texts of the open scenarios. A branch has the header of its parent. */
   private final IdentityHashMap<SessionHeader, String> sources = new IdentityHashMap<>();
 
-  WorkerRoutes(SessionWorld main, ScenarioParser parser) {
+  WorkerRoutes(SessionWorld main, ScenarioReader parser) {
     this.shared = new SessionRoutes(main, "swarmsim");
     this.branches = main.branches();
     this.lessons = new LessonPickerRoutes(branches, true);

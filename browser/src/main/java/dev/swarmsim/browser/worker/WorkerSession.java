@@ -6,11 +6,11 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
@@ -36,13 +36,13 @@ public final class WorkerSession {
    */
   public WorkerSession(String scenarioText, LongSupplier clock) throws ScenarioException {
     this.host = new TimerHost(clock);
-    ScenarioParser parser = Orchestrators.parser();
+    ScenarioReader parser = ScenarioRunner.reader();
     ScenarioSpec scenario = parser.read("the main cluster", scenarioText);
     SessionWorld main =
         SessionWorld.open(
             new SessionHeader(scenario.seed(), 0, 1, false, UNRECORDED, scenarioText),
             scenario,
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             (live, control) -> new SimulationControlApi(live, scenario.cluster(), parser),
             Journal.NONE,
             true,

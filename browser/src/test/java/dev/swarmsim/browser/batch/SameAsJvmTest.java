@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.archive.FileContent;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.lesson.Course;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
@@ -148,7 +148,7 @@ class SameAsJvmTest {
             .replaceAll("for: (log:)?\\w+\\.\\.\\w+", "for: 1s..12s")
             .replaceFirst("(?s)liveness: .*", "ends: 35s");
     return ScenarioWriter.write(
-        ScenarioGenerator.concrete(Orchestrators.parser().read("short", text), seed));
+        ScenarioGenerator.concrete(ScenarioRunner.reader().read("short", text), seed));
   }
 
   @ParameterizedTest(allowZeroInvocations = true)

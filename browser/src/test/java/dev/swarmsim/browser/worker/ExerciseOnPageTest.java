@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.lesson.Course;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -35,7 +35,7 @@ class ExerciseOnPageTest {
   private ScenarioSpec open(String name) throws IOException, ScenarioException {
     String text = Files.readString(Path.of("../scenarios", name + ".yaml"));
     page.open("POST scenario", text);
-    return Orchestrators.parser().read(name, text);
+    return ScenarioRunner.reader().read(name, text);
   }
 
   @ParameterizedTest
@@ -57,7 +57,7 @@ class ExerciseOnPageTest {
     Map<?, ?> link = page.send("GET link?by=A&hints=2").json();
     String text = (String) link.get("scenario");
     ScenarioRun run =
-        ScenarioRun.open(Orchestrators.parser().read(name, text), RunSettings.DEFAULT);
+        ScenarioRun.open(ScenarioRunner.reader().read(name, text), RunOptions.DEFAULT);
     while (run.step()) {
       // It ends when the answer is handed in.
     }

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +103,7 @@ class WorkerSessionTest {
   @ParameterizedTest
   @MethodSource("lessons")
   void aResumedLessonHasTheClusterOfItsRecordingAndCanGoBack(String name) {
-    LessonScript lesson = LessonLibrary.script(name, Orchestrators.parser()).orElseThrow();
+    Lesson lesson = LessonLibrary.script(name, ScenarioRunner.reader()).orElseThrow();
     var rehearsal = new LessonRehearsal(lesson, lesson.scenario().seed(), () -> false);
     var moves = new ArrayList<String>();
     var hashes = new ArrayList<String>();

@@ -23,13 +23,6 @@ public final class ExitCode {
   /** Undecided: nothing broke, but a check exhausted its budget or stored results are damaged. */
   public static final int UNDECIDED = 6;
 
-  /**
-   * Former name of exit code 6.
-   *
-   * @deprecated use {@link #UNDECIDED}
-   */
-  @Deprecated public static final int UNKNOWN = UNDECIDED;
-
   /** Changes: a plan would change the swarm, or there are commands to run. */
   public static final int CHANGES = 7;
 

@@ -1,13 +1,13 @@
 package dev.swarmsim.cli.command;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.subsets.QuorumExperiment;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /** The simulator as the commands use it; tests substitute a fake. */
 public interface Simulator {
   /** Returns a scenario reader that validates check names and docker commands. */
-  ScenarioParser reader();
+  ScenarioReader reader();
 
   /** Returns the checks that {@code always:} accepts, each with a description and where it runs. */
   List<ScenarioCatalogue.Entry> checks();
@@ -25,10 +25,10 @@ public interface Simulator {
    *
    * @param log receives the log lines in order of virtual time
    */
-  RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log);
+  RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log);
 
   /** Runs a scenario and discards its log. */
-  default RunResult run(ScenarioSpec scenario, RunSettings options) {
+  default RunResult run(ScenarioSpec scenario, RunOptions options) {
     return run(scenario, options, line -> {});
   }
 
@@ -38,7 +38,7 @@ public interface Simulator {
    * @param seed the seed of all random streams
    * @param log receives the log lines in order of virtual time
    */
-  SimStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log);
+  WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log);
 
   /** Returns the experiment that crashes subsets of managers and attempts a write. */
   QuorumExperiment quorumExperiment(OrchestratorProfile orchestrator);

@@ -1,14 +1,15 @@
 package dev.swarmsim.cli.command;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.subsets.QuorumExperiment;
 import dev.swarmsim.simulator.subsets.SubsetExperiment;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
@@ -20,8 +21,8 @@ import java.util.function.Consumer;
 /** The production {@link Simulator}, backed by {@link ScenarioRun}. */
 public final class WorldSimulator implements Simulator {
   @Override
-  public ScenarioParser reader() {
-    return Orchestrators.parser();
+  public ScenarioReader reader() {
+    return ScenarioRunner.reader();
   }
 
   /** A name that means different things in two orchestrators has an entry for each. */
@@ -42,13 +43,13 @@ public final class WorldSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
-    return ScenarioRun.run(scenario, options.loggedTo(log));
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
+    return ScenarioRunner.run(scenario, options.loggedTo(log));
   }
 
   @Override
-  public SimStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
-    return Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed).loggedTo(log), 0);
+  public WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
+    return Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(seed).loggedTo(log), 0);
   }
 
   @Override

@@ -15,9 +15,9 @@ import dev.swarmsim.simulator.cause.Cause;
 import dev.swarmsim.simulator.cause.CauseSearch;
 import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cause.ReseededRun;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -103,7 +103,7 @@ public final class CauseCommand extends CliCommand {
     notice.printOrigin(this::printError);
     var log = new ArrayList<RunLogLine>();
     var recorder = new ReportRecorder(scenario);
-    RunSettings options = selection.options();
+    RunOptions options = selection.options();
     RunResult failing =
         simulator.run(scenario, html.isPresent() ? recorder.on(options) : options, log::add);
     notice.printComparison(failing.traceHash(), this::printError);
@@ -140,7 +140,7 @@ public final class CauseCommand extends CliCommand {
                 .write(selection.named(), scenario, failing, recorder, Optional.of(cause), out));
   }
 
-  private ReseededRun reseeded(ScenarioSpec scenario, RunSettings options) {
+  private ReseededRun reseeded(ScenarioSpec scenario, RunOptions options) {
     return reseed ->
         new WorldTrial(simulator::run, options.rerolled(reseed)).run(scenario).failure();
   }

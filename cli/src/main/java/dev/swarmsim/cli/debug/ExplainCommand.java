@@ -14,9 +14,9 @@ import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.cluster.Explainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -141,7 +141,7 @@ public final class ExplainCommand extends CliCommand {
   private Explainer ofSession(Session session) {
     return session
         .replay(
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             Journal.NONE,
             simulator.reader(),
             context.interrupted(),
@@ -150,8 +150,8 @@ public final class ExplainCommand extends CliCommand {
         .explainer();
   }
 
-  private RunSettings options(Explainer explainer) {
-    RunSettings options = selection.options().watchedBy(explainer);
+  private RunOptions options(Explainer explainer) {
+    RunOptions options = selection.options().watchedBy(explainer);
     return at.isPresent() ? options.until(at.get()) : options;
   }
 }

@@ -10,10 +10,10 @@ import dev.swarmsim.cli.input.RunSelection;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.text.DurationConverter;
 import dev.swarmsim.server.session.Journal;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.record.RunStepper;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Suggestions;
@@ -109,10 +109,10 @@ public final class InspectCommand extends CliCommand {
 
   private List<NodeReport> ofSession(Session session) {
     List<String> selectedNodes = selectedNodes(session.scenario().cluster().names());
-    SimStage stage =
+    WorldStage stage =
         session
             .replay(
-                RunSettings.DEFAULT,
+                RunOptions.DEFAULT,
                 Journal.NONE,
                 simulator.reader(),
                 context.interrupted(),

@@ -9,8 +9,8 @@ import dev.swarmsim.cli.input.RecordedRun;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.TraceBuffer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -146,8 +146,8 @@ public final class ReplayCommand extends CliCommand {
     return expectedHash.toLowerCase(Locale.ROOT);
   }
 
-  private RunSettings options(RecordedRun recorded, TraceBuffer events) {
-    RunSettings options = RunSettings.DEFAULT.watchedBy(events);
+  private RunOptions options(RecordedRun recorded, TraceBuffer events) {
+    RunOptions options = RunOptions.DEFAULT.watchedBy(events);
     return recorded.options(seed.isPresent() ? options.withSeed(seed.get()) : options);
   }
 

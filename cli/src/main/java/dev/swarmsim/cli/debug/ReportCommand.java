@@ -22,9 +22,9 @@ import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.server.RequestReporter;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.cause.FailureExplainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.report.StillPicture;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -132,7 +132,7 @@ public final class ReportCommand extends CliCommand {
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
     var recorder = new ReportRecorder(scenario);
-    RunSettings options = frame.map(selection.options()::until).orElseGet(selection::options);
+    RunOptions options = frame.map(selection.options()::until).orElseGet(selection::options);
     RunResult result;
     try (ReportFile out = ReportSink.writer(output)) {
       result = simulator.run(scenario, recorder.on(options), line -> {});
@@ -174,7 +174,7 @@ public final class ReportCommand extends CliCommand {
     ReportSink.requireWritable(output);
     SessionWorld world =
         session.replay(
-            recorder.on(RunSettings.DEFAULT),
+            recorder.on(RunOptions.DEFAULT),
             requests,
             simulator.reader(),
             context.interrupted(),

@@ -15,12 +15,12 @@ import dev.swarmsim.server.session.SessionReplay;
 import dev.swarmsim.server.session.SessionReplayResult;
 import dev.swarmsim.server.session.TracePosition;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.Difference;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.record.TraceException;
 import dev.swarmsim.simulator.record.TraceFile;
 import dev.swarmsim.simulator.record.TraceRecord;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.io.BufferedReader;
@@ -73,7 +73,7 @@ final class SessionReplayReport {
           SessionReplay.run(
               session.past(),
               session.scenario(),
-              RunSettings.DEFAULT,
+              RunOptions.DEFAULT,
               EngineServer.handlers(session.scenario().cluster(), simulator.reader()),
               Files.exists(directory.trace()) ? TraceBuffer.whole() : TraceBuffer.lastOf(RING),
               !other.isOther(),

@@ -10,14 +10,14 @@ import dev.swarmsim.cli.input.RunSelection;
 import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.FailureExplainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.shrink.ResolvedScenarios;
+import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
-import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.WorldTrial;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.verdict.RunVerdict;
@@ -63,7 +63,7 @@ public final class ShrinkCommand extends CliCommand {
   @Override
   public Integer call() throws ScenarioException {
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
-    RunSettings options = selection.options();
+    RunOptions options = selection.options();
     compare(scenario, options);
     try (var pool = searchOptions.startPool(context)) {
       var shrinker =
@@ -81,7 +81,7 @@ public final class ShrinkCommand extends CliCommand {
                           pool.seconds(),
                           progress.what(),
                           progress.after())));
-      Optional<ShrunkScenario> shrunk = shrinker.shrink(scenario);
+      Optional<ShrinkResult> shrunk = shrinker.shrink(scenario);
       if (shrunk.isEmpty()) {
         boolean undecided = RunVerdict.isUndecided(simulator.run(scenario, options, line -> {}));
         print(
@@ -99,7 +99,7 @@ public final class ShrinkCommand extends CliCommand {
   }
 
   /** Reruns a recording from another build to report whether its trace still matches. */
-  private void compare(ScenarioSpec scenario, RunSettings options) {
+  private void compare(ScenarioSpec scenario, RunOptions options) {
     RerunNotice notice = selection.notice();
     if (notice.isNeeded()) {
       notice.printOrigin(this::printError);
@@ -122,7 +122,7 @@ public final class ShrinkCommand extends CliCommand {
     }
   }
 
-  private void printSummary(ShrunkScenario shrunk, double seconds) {
+  private void printSummary(ShrinkResult shrunk, double seconds) {
     printError("");
     printError("before  " + shrunk.before());
     printError("after   " + shrunk.after());
@@ -152,7 +152,7 @@ public final class ShrinkCommand extends CliCommand {
                 output.isPresent() ? "" : "     (save the scenario above as SCENARIO first)"));
   }
 
-  private int exitCode(ShrunkScenario shrunk) {
+  private int exitCode(ShrinkResult shrunk) {
     if (context.interrupted().getAsBoolean()) {
       return ExitCode.INTERRUPTED;
     }

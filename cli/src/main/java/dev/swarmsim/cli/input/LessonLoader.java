@@ -4,13 +4,13 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue.Entry;
 import dev.swarmsim.simulator.scenario.read.ScenarioDocument;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +30,8 @@ public final class LessonLoader {
    * @throws UserErrorException if there is no such lesson or file
    * @throws ScenarioException if the file is not a valid lesson
    */
-  public static LessonScript load(String nameOrFile, ScenarioParser reader)
-      throws ScenarioException {
-    Optional<LessonScript> shipped = LessonLibrary.script(nameOrFile, reader);
+  public static Lesson load(String nameOrFile, ScenarioReader reader) throws ScenarioException {
+    Optional<Lesson> shipped = LessonLibrary.script(nameOrFile, reader);
     if (shipped.isPresent()) {
       return shipped.get();
     }
@@ -52,9 +51,9 @@ public final class LessonLoader {
   }
 
   /** Returns the name of each shipped lesson, with its number and title. */
-  public static List<Entry> entries(ScenarioParser reader) {
+  public static List<Entry> entries(ScenarioReader reader) {
     var entries = new ArrayList<Entry>();
-    for (LessonScript lesson : LessonLibrary.scripts(reader)) {
+    for (Lesson lesson : LessonLibrary.scripts(reader)) {
       int number = Course.numbered().indexOf(lesson.name()) + 1;
       entries.add(
           new Entry(lesson.name(), "%2s  %s".formatted(number > 0 ? number : "", lesson.title())));
@@ -63,7 +62,7 @@ public final class LessonLoader {
   }
 
   /** Returns a line for each of the {@link #entries}. */
-  public static List<String> listing(ScenarioParser reader) {
+  public static List<String> listing(ScenarioReader reader) {
     return entries(reader).stream()
         .map(entry -> "%-23s %s".formatted(entry.name(), entry.description()))
         .toList();

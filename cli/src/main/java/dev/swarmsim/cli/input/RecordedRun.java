@@ -6,12 +6,12 @@ import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.recording.RunDirectory;
 import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.IoErrorText;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.Difference;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.record.TraceException;
 import dev.swarmsim.simulator.record.TraceFile;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
@@ -78,7 +78,7 @@ public record RecordedRun(
   }
 
   /** Returns the options with the recorded end time applied. */
-  public RunSettings options(RunSettings base) {
+  public RunOptions options(RunOptions base) {
     OptionalLong until = header.map(LockHeader::untilNanos).orElse(OptionalLong.empty());
     return until.isPresent() ? base.until(until.getAsLong()) : base;
   }

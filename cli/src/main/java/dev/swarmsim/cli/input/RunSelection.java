@@ -6,7 +6,7 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
@@ -77,8 +77,8 @@ public final class RunSelection {
   }
 
   /** Returns options that end the run where the recording ended, if there is one. */
-  public RunSettings options() {
-    return found().options(RunSettings.DEFAULT);
+  public RunOptions options() {
+    return found().options(RunOptions.DEFAULT);
   }
 
   /** Returns the notice to print if another build recorded the run. */

@@ -14,7 +14,7 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue.Entry;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.Suggestions;
 import java.io.IOException;
@@ -32,11 +32,11 @@ public final class ScenarioLoader {
   private static final Pattern LINK_IN_FILE =
       Pattern.compile("(?s)\\A(?!.*scenario\"?: ).*\\.html#v=[0-9]");
 
-  private final ScenarioParser reader;
+  private final ScenarioReader reader;
   private final Consumer<String> warnings;
 
   /** Creates an instance that does not warn about changed lock files. */
-  public ScenarioLoader(ScenarioParser reader) {
+  public ScenarioLoader(ScenarioReader reader) {
     this(reader, warning -> {});
   }
 
@@ -44,7 +44,7 @@ public final class ScenarioLoader {
    * @param warnings receives a line for each lock file that was changed since it was recorded, and
    *     what the scenario of a session leaves out
    */
-  public ScenarioLoader(ScenarioParser reader, Consumer<String> warnings) {
+  public ScenarioLoader(ScenarioReader reader, Consumer<String> warnings) {
     this.reader = reader;
     this.warnings = warnings;
   }

@@ -1,10 +1,10 @@
 package dev.swarmsim.cli.input;
 
 import dev.swarmsim.simulator.scenario.FileLimit;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.scenario.ScenarioEnd;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,10 +40,10 @@ public final class SwarmWithFaults {
         .filter(file -> FileLimit.isImported(file.toString()) && Files.exists(file));
   }
 
-  static ScenarioSpec of(ScenarioSpec swarm, ScenarioParser reader) throws ScenarioException {
+  static ScenarioSpec of(ScenarioSpec swarm, ScenarioReader reader) throws ScenarioException {
     // Random partitions name machines, so the faults must be read together with the cluster.
     ScenarioSpec withoutEnd =
-        swarm.but().endsNanos(swarm.standardEndNanos()).provisos(Provisos.NONE).build();
+        swarm.but().endsNanos(swarm.standardEndNanos()).end(ScenarioEnd.BY_TIME).build();
     return reader.read(swarm.name() + SUFFIX, ScenarioWriter.write(withoutEnd) + TEMPLATE);
   }
 }

@@ -19,13 +19,13 @@ import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.Journal;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.compare.ComparisonPage;
 import dev.swarmsim.simulator.compare.KubernetesComparison;
 import dev.swarmsim.simulator.compare.SwarmInput;
 import dev.swarmsim.simulator.compare.Twin;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -135,7 +135,7 @@ public final class CompareCommand extends CliCommand {
     var recorder = new DiagramRecorder(0);
     SwarmInput input =
         SwarmInput.ofRun(ScenarioGenerator.concrete(scenario, scenario.seed()), recorder);
-    RunSettings options = selection.options().watchedBy(recorder).watchedBy(input);
+    RunOptions options = selection.options().watchedBy(recorder).watchedBy(input);
     RunResult result = simulator.run(scenario, at.map(options::until).orElse(options), line -> {});
     if (at.isEmpty()) {
       notice.printComparison(result.traceHash(), this::printError);
@@ -156,7 +156,7 @@ public final class CompareCommand extends CliCommand {
     LiveWorld world =
         session
             .replay(
-                RunSettings.DEFAULT,
+                RunOptions.DEFAULT,
                 Journal.NONE,
                 simulator.reader(),
                 context.interrupted(),

@@ -9,7 +9,7 @@ import dev.swarmsim.cli.learn.lesson.Pager;
 import dev.swarmsim.cli.learn.lesson.Sitting;
 import dev.swarmsim.cli.learn.lesson.TerminalLesson;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -62,7 +62,7 @@ public final class DemoCommand extends CliCommand {
       LessonLoader.listing(simulator.reader()).forEach(this::print);
       return ExitCode.SUCCESS;
     }
-    LessonScript lesson = LessonLoader.load(name.get(), simulator.reader());
+    Lesson lesson = LessonLoader.load(name.get(), simulator.reader());
     long usedSeed = seed.orElse(lesson.scenario().seed());
     var cache = new ExperimentCache();
     var sitting =

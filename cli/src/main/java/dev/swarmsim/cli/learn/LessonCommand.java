@@ -9,21 +9,21 @@ import dev.swarmsim.cli.input.LessonLoader;
 import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.output.ReportSink;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.lesson.Course;
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.page.CoursePage;
 import dev.swarmsim.simulator.lesson.page.LessonPage;
 import dev.swarmsim.simulator.lesson.page.SiteContents;
 import dev.swarmsim.simulator.lesson.play.LessonProblem;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioDocument;
 import dev.swarmsim.simulator.verdict.RunVerdict;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +125,7 @@ public final class LessonCommand extends CliCommand {
 
   private int buildPage(String name) throws ScenarioException {
     reject(isExercise(name), NEEDS_SIMULATOR.formatted(name));
-    LessonScript lesson = LessonLoader.load(name, simulator.reader());
+    Lesson lesson = LessonLoader.load(name, simulator.reader());
     if (source) {
       printData(lesson.source(), context);
       return ExitCode.SUCCESS;
@@ -156,7 +156,7 @@ public final class LessonCommand extends CliCommand {
     var chosen = new LinkedHashSet<String>(all ? Course.names() : List.of());
     chosen.addAll(all && compiled.isPresent() ? Course.exercises() : List.of());
     chosen.addAll(names);
-    var lessons = new LinkedHashMap<String, LessonScript>();
+    var lessons = new LinkedHashMap<String, Lesson>();
     var exercises = new LinkedHashMap<String, ScenarioSpec>();
     var taken = new TreeSet<>(List.of("index", "live"));
     for (String file : chosen) {
@@ -183,7 +183,7 @@ public final class LessonCommand extends CliCommand {
         return ExitCode.CHECK_FAILED;
       }
     }
-    for (Map.Entry<String, LessonScript> lesson : lessons.entrySet()) {
+    for (Map.Entry<String, Lesson> lesson : lessons.entrySet()) {
       LessonRehearsal rehearsal = rehearsal(lesson.getValue());
       if (!confirms(lesson.getKey(), rehearsal)) {
         return ExitCode.CHECK_FAILED;
@@ -192,7 +192,7 @@ public final class LessonCommand extends CliCommand {
       }
     }
     if (output.isPresent()) {
-      LessonScript showcase = LessonLoader.load(Course.names().getFirst(), simulator.reader());
+      Lesson showcase = LessonLoader.load(Course.names().getFirst(), simulator.reader());
       writer.addPage("index", CoursePage.html(site, rehearsal(showcase)));
       writer.write(output.get(), site);
       print("wrote " + output.get().resolve("index.html"));
@@ -215,7 +215,7 @@ public final class LessonCommand extends CliCommand {
   private boolean isSolvable(String file, ScenarioSpec scenario) {
     Exercise exercise = scenario.exercise().orElseThrow();
     reject(exercise.answer().isPresent(), file + " has the answer of a student; remove \"answer\"");
-    RunVerdict verdict = RunVerdict.of(scenario, ScenarioRun.run(scenario, RunSettings.DEFAULT));
+    RunVerdict verdict = RunVerdict.of(scenario, ScenarioRunner.run(scenario, RunOptions.DEFAULT));
     if (verdict.held()) {
       print(file + ": its solution solves it, and waiting does not");
     } else {
@@ -232,7 +232,7 @@ public final class LessonCommand extends CliCommand {
     return verdict.held();
   }
 
-  private LessonRehearsal rehearsal(LessonScript lesson) {
+  private LessonRehearsal rehearsal(Lesson lesson) {
     return new LessonRehearsal(
         lesson, seed.orElse(lesson.scenario().seed()), context.interrupted());
   }

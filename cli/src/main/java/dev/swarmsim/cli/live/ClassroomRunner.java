@@ -10,12 +10,12 @@ import dev.swarmsim.server.classroom.ClassStoreException;
 import dev.swarmsim.server.classroom.ClassroomServer;
 import dev.swarmsim.server.classroom.StartingPoint;
 import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,13 +29,13 @@ import picocli.CommandLine.ParseResult;
 final class ClassroomRunner {
   private static final long POLL_MILLIS = 200;
 
-  private final ScenarioParser reader;
+  private final ScenarioReader reader;
   private final CliContext context;
   private final Consumer<String> out;
   private final Consumer<String> warnings;
 
   ClassroomRunner(
-      ScenarioParser reader, CliContext context, Consumer<String> out, Consumer<String> warnings) {
+      ScenarioReader reader, CliContext context, Consumer<String> out, Consumer<String> warnings) {
     this.warnings = warnings;
     this.reader = reader;
     this.context = context;
@@ -97,14 +97,14 @@ final class ClassroomRunner {
     Session session = options.begin(reader);
     SessionHeader header = session.header();
     ClusterLayout cluster = session.scenario().cluster();
-    Optional<LessonScript> chosen = options.lesson(reader);
+    Optional<Lesson> chosen = options.lesson(reader);
     var starts = new ArrayList<StartingPoint>();
     chosen.ifPresent(lesson -> starts.add(StartingPoint.of(lesson, header)));
     String title =
         "No lesson (managers: %d, workers: %d)"
             .formatted(cluster.managers().count(), cluster.workers().count());
     starts.add(new StartingPoint("swarm", title, header, session.scenario(), world -> {}));
-    for (LessonScript lesson : LessonLibrary.scripts(reader)) {
+    for (Lesson lesson : LessonLibrary.scripts(reader)) {
       if (chosen.filter(own -> own.name().equals(lesson.name())).isEmpty()) {
         ScenarioSpec scenario = lesson.scenario();
         starts.add(

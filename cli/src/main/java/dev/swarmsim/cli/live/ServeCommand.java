@@ -12,9 +12,9 @@ import dev.swarmsim.server.ServedWorld;
 import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NodePlan;
@@ -147,7 +147,7 @@ public final class ServeCommand extends CliCommand {
       var notes = new ArrayList<String>();
       SessionWorld world =
           session.replay(
-              recorder.watching(RunSettings.DEFAULT),
+              recorder.watching(RunOptions.DEFAULT),
               recorder.journal(),
               simulator.reader(),
               context.interrupted(),
@@ -213,7 +213,7 @@ public final class ServeCommand extends CliCommand {
 
   private int untilInterrupted(SessionWorld world, SessionRecording recorder)
       throws InterruptedException {
-    SimStage stage = world.cluster();
+    WorldStage stage = world.cluster();
     var warnings = new ServeWarnings(world.live(), stage.beganNanos(), recorder, this::printError);
     while (!context.interrupted().getAsBoolean()) {
       warnings.poll();

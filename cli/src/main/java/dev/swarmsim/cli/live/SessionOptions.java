@@ -6,7 +6,7 @@ import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.recording.Session;
 import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.DurationConverter;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class SessionOptions {
    *
    * @throws UserErrorException if it is missing or ends before {@code --at}
    */
-  Optional<Session> resumed(ScenarioParser reader) {
+  Optional<Session> resumed(ScenarioReader reader) {
     if (resumed.isEmpty()) {
       if (at.isPresent()) {
         throw usage("--at needs --resume DIR");

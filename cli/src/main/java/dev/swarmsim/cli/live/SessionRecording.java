@@ -8,8 +8,8 @@ import dev.swarmsim.server.journal.SessionJournal;
 import dev.swarmsim.server.journal.SessionTrace;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionHeader;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.Prose;
 import java.io.IOException;
@@ -99,7 +99,7 @@ final class SessionRecording implements AutoCloseable {
   }
 
   /** Returns the options with the observer that writes the trace. */
-  RunSettings watching(RunSettings options) {
+  RunOptions watching(RunOptions options) {
     return trace.map(options::watchedBy).orElse(options);
   }
 
@@ -119,7 +119,7 @@ final class SessionRecording implements AutoCloseable {
   }
 
   /** Records the failure that stopped the simulation. */
-  void failed(SimStage stage, Throwable failure) {
+  void failed(WorldStage stage, Throwable failure) {
     journal.ifPresent(kept -> kept.failed(stage, failure));
   }
 

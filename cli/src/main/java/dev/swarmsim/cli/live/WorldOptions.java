@@ -10,9 +10,9 @@ import dev.swarmsim.cli.recording.SessionDirectory;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionHeader;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
@@ -22,7 +22,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,7 +121,7 @@ final class WorldOptions {
   private boolean staticPods;
 
   /** Reads the lesson of {@code --lesson}, if there is one. */
-  Optional<LessonScript> lesson(ScenarioParser reader) throws ScenarioException {
+  Optional<Lesson> lesson(ScenarioReader reader) throws ScenarioException {
     return lesson.isPresent()
         ? Optional.of(LessonLoader.load(lesson.get(), reader))
         : Optional.empty();
@@ -158,7 +158,7 @@ final class WorldOptions {
    * @throws UserErrorException if the options contradict each other
    * @throws ScenarioException if the file is not a scenario
    */
-  Session begin(ScenarioParser reader) throws ScenarioException {
+  Session begin(ScenarioReader reader) throws ScenarioException {
     double pace = speed.orElse(lockstep ? 0.0 : 1.0);
     if (lockstep && speed.isPresent()) {
       throw error("--lockstep has no speed; omit one of the two options");
@@ -233,14 +233,14 @@ final class WorldOptions {
             .ifPresent(needed -> chosen.require(needed, "the step \"" + step.action() + "\""));
       }
     }
-    SimStage.problem(scenario.runBy(chosen))
+    WorldStage.problem(scenario.runBy(chosen))
         .ifPresent(problem -> {
           throw error(problem);
         });
     return scenario.runBy(chosen);
   }
 
-  private ScenarioSpec scenario(ScenarioParser reader) throws ScenarioException {
+  private ScenarioSpec scenario(ScenarioReader reader) throws ScenarioException {
     if (lesson.isPresent()) {
       if (file.isPresent() || isSized() || steps) {
         throw error(

@@ -22,9 +22,9 @@ import dev.swarmsim.simulator.advice.Tone;
 import dev.swarmsim.simulator.advisor.Advisor;
 import dev.swarmsim.simulator.advisor.CopyNeeds;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterWords;
@@ -406,7 +406,7 @@ abstract class AdviceCommand extends CliCommand {
     var condenser =
         new LogCondenser(
             run.orchestrator().words(), new LogPrinter(width, paint, sink::line)::print);
-    RunResult result = simulator.run(run, RunSettings.DEFAULT, condenser);
+    RunResult result = simulator.run(run, RunOptions.DEFAULT, condenser);
     condenser.end();
     sink.line("seed " + Seeds.format(result.seed()) + ", trace " + result.traceHash());
   }

@@ -19,6 +19,7 @@ import dev.swarmsim.simulator.imported.ImportException;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.outage.OutageScenario;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
@@ -214,7 +215,7 @@ public final class ImportCommand extends CliCommand {
       throw usage(
           "the events are from " + outage.importer().orchestrator() + "; omit --orchestrator");
     }
-    ImportedCluster.Parser parser = Orchestrators.parser().swarmFiles();
+    ImportedCluster.Parser parser = ScenarioRunner.reader().swarmFiles();
     var lines = new ArrayList<String>();
 
     OutageScenario.Written scenario;

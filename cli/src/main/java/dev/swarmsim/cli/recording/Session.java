@@ -14,14 +14,14 @@ import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.io.IOException;
@@ -56,7 +56,7 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
    *
    * @throws UserErrorException if it is missing or a line was changed
    */
-  public static Session read(SessionDirectory directory, ScenarioParser reader) {
+  public static Session read(SessionDirectory directory, ScenarioReader reader) {
     return read(directory, Optional.empty(), reader);
   }
 
@@ -67,7 +67,7 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
    * @throws UserErrorException if there is none, it ends before that, or a line up to there was
    *     changed
    */
-  public static Session read(SessionDirectory directory, Optional<Long> at, ScenarioParser reader) {
+  public static Session read(SessionDirectory directory, Optional<Long> at, ScenarioReader reader) {
     Session session = readIntactPart(directory, reader);
     Optional<SessionException> damage = session.past().damage();
     long sound = session.untilNanos() - session.past().header().beginsNanos();
@@ -83,7 +83,7 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
     return at.map(session::until).orElse(session);
   }
 
-  private static Session readIntactPart(SessionDirectory directory, ScenarioParser reader) {
+  private static Session readIntactPart(SessionDirectory directory, ScenarioReader reader) {
     try {
       SessionFile past = JournalReader.readIntactPart(directory.journal());
       String text = past.header().scenario();
@@ -129,9 +129,9 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
    * @throws UserErrorException if the simulation fails during the replay, or on Ctrl-C
    */
   public SessionWorld replay(
-      RunSettings options,
+      RunOptions options,
       Journal journal,
-      ScenarioParser reader,
+      ScenarioReader reader,
       BooleanSupplier interrupted,
       Consumer<String> notes) {
     SessionWorld world =
@@ -156,7 +156,7 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
    * @param notes receives what it leaves out, and how its run differs
    */
   public String asScenario(
-      ScenarioParser reader,
+      ScenarioReader reader,
       boolean withSecrets,
       BooleanSupplier interrupted,
       Consumer<String> notes) {
@@ -164,7 +164,7 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
   }
 
   /** Returns the text of a scenario that is only run, and so keeps all values but passwords. */
-  public String asUnsavedScenario(ScenarioParser reader, Consumer<String> notes) {
+  public String asUnsavedScenario(ScenarioReader reader, Consumer<String> notes) {
     var recorder = new SessionScenario();
     recorder.keepValuesOfClients();
     return asScenario(recorder, reader, false, () -> false, notes);
@@ -172,11 +172,11 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
 
   private String asScenario(
       SessionScenario recorder,
-      ScenarioParser reader,
+      ScenarioReader reader,
       boolean withSecrets,
       BooleanSupplier interrupted,
       Consumer<String> notes) {
-    replay(RunSettings.DEFAULT, recorder, reader, interrupted, notes);
+    replay(RunOptions.DEFAULT, recorder, reader, interrupted, notes);
     if (!past.lines().isEmpty() && past.lines().getLast() instanceof SessionLine.Full) {
       recorder.omit("the rest of the session, because its recording had reached its size limit");
     }
@@ -198,7 +198,7 @@ public record Session(SessionFile past, ScenarioSpec scenario, long untilNanos) 
             .map(
                 name -> breaches.containsKey(name) ? broken(breaches.get(name), began) : held(name))
             .toList();
-    SimStage stage = world.cluster();
+    WorldStage stage = world.cluster();
     return new RunResult(
         scenario.name(),
         past.header().seed(),

@@ -12,7 +12,7 @@ import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -122,7 +122,9 @@ public record CampaignReport(
     if (tally.failures() == 0 && !tally.untested().isEmpty()) {
       tally.untested().forEach(untested -> lines.add("undecided: " + untested));
       lines.add(
-          "  correct the scenario, try more seeds, or allow that with " + Provisos.KEY + ": true");
+          "  correct the scenario, try more seeds, or allow that with "
+              + Expectations.MAY_BE_UNTESTED
+              + ": true");
     }
     return lines;
   }

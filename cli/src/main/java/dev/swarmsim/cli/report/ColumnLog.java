@@ -4,11 +4,11 @@ import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * manager's role after the change, and names the affected manager with its term and commits. The
  * format suits grep: {@code grep ' \* '} finds every leader.
  */
-public final class ColumnLog implements ClusterObserver {
+public final class ColumnLog implements Observer {
   private final ColumnTable table;
   private final Map<MemberId, String> names = new TreeMap<>();
   private WorldChange lastChange = WorldChange.NONE;

@@ -1,7 +1,6 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.QuorumTracker;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.WorkloadStatus.Line;
@@ -9,6 +8,7 @@ import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.Fault;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Adds a line to a printed log that says how many containers ran throughout a loss of quorum. */
-final class OutageLog implements ClusterObserver {
+final class OutageLog implements Observer {
   private final StatusLog.Sink sink;
   private SimCluster cluster;
   private QuorumTracker tracker;

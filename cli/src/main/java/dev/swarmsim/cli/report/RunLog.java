@@ -1,10 +1,10 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.WorkloadStatus;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.Consumer;
 
@@ -42,7 +42,7 @@ public final class RunLog {
   }
 
   /** Returns the options with the observers that this log needs. */
-  public RunSettings on(RunSettings options) {
+  public RunOptions on(RunOptions options) {
     return options.watchedBy(status).watchedBy(outages).watchedBy(new ErrorMarks());
   }
 
@@ -63,7 +63,7 @@ public final class RunLog {
   }
 
   /** Marks the errors that do not fail the run. */
-  private final class ErrorMarks implements ClusterObserver {
+  private final class ErrorMarks implements Observer {
     @Override
     public void errorAccepted(long timeNanos, String node, boolean expected) {
       String text =

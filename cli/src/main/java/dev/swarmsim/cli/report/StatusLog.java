@@ -1,7 +1,6 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.QuorumTracker;
 import dev.swarmsim.simulator.cluster.SimCluster;
@@ -11,6 +10,7 @@ import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.text.Prose;
@@ -27,7 +27,7 @@ import java.util.Set;
  * not part of the run's own log, so {@code shows:}, reports and recordings do not have them. All
  * changes at one virtual time are reported together, after the other lines of that time.
  */
-public final class StatusLog implements ClusterObserver {
+public final class StatusLog implements Observer {
   private final Sink sink;
   private SimCluster cluster;
   private ClusterView look;

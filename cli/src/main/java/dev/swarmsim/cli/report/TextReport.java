@@ -6,8 +6,8 @@ import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.docker.output.TabWriter;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Problem;
-import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class TextReport {
     if (ran.verdict().equals("undecided")) {
       lines.accept(
           "What was not tested is no pass. If that may happen, give its entry "
-              + Provisos.KEY
+              + Expectations.MAY_BE_UNTESTED
               + ": true.");
     }
     if (!result.held()) {

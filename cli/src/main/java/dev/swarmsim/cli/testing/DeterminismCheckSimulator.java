@@ -1,10 +1,10 @@
 package dev.swarmsim.cli.testing;
 
 import dev.swarmsim.cli.command.Simulator;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.Difference;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Locale;
@@ -34,11 +34,11 @@ final class DeterminismCheckSimulator extends ForwardingSimulator {
   }
 
   @Override
-  public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     TraceBuffer first = TraceBuffer.whole();
     TraceBuffer second = TraceBuffer.whole();
     RunResult result = super.run(scenario, options.watchedBy(first), log);
-    RunSettings again = options.unwatched().withSeed(result.seed()).watchedBy(second);
+    RunOptions again = options.unwatched().withSeed(result.seed()).watchedBy(second);
     RunResult repeated = plain.run(scenario, again, line -> {});
     Optional<Difference> difference = Difference.between(first, second);
     if (difference.isPresent()) {

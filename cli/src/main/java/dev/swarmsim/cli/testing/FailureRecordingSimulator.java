@@ -5,11 +5,11 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.recording.RunDirectory;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.server.saved.SecretFreeScenario;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.record.RunRecorder;
 import dev.swarmsim.simulator.record.TraceLevel;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
   }
 
   @Override
-  public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     kept = Optional.empty();
     var recorder = new RunRecorder(scenario, options, TraceLevel.LAST);
     List<RunLogLine> lines = new ArrayList<>();
@@ -57,8 +57,8 @@ final class FailureRecordingSimulator extends ForwardingSimulator {
 
   private Optional<Path> keepWithoutSecrets(Recording recording, List<RunLogLine> lines) {
     OptionalLong until = recording.untilNanos();
-    RunSettings settings =
-        until.isPresent() ? RunSettings.DEFAULT.until(until.getAsLong()) : RunSettings.DEFAULT;
+    RunOptions settings =
+        until.isPresent() ? RunOptions.DEFAULT.until(until.getAsLong()) : RunOptions.DEFAULT;
     Optional<ScenarioSpec> hidden = SecretFreeScenario.of(recording.lock(), settings);
     if (hidden.isEmpty()) {
       problems.accept(

@@ -1,14 +1,14 @@
 package dev.swarmsim.cli.testing;
 
 import dev.swarmsim.cli.command.Simulator;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.subsets.QuorumExperiment;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,7 +22,7 @@ public abstract class ForwardingSimulator implements Simulator {
   }
 
   @Override
-  public ScenarioParser reader() {
+  public ScenarioReader reader() {
     return delegate.reader();
   }
 
@@ -32,12 +32,12 @@ public abstract class ForwardingSimulator implements Simulator {
   }
 
   @Override
-  public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     return delegate.run(scenario, options, log);
   }
 
   @Override
-  public SimStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
+  public WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
     return delegate.stage(scenario, seed, log);
   }
 

@@ -3,10 +3,10 @@ package dev.swarmsim.cli.testing;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.recording.RunDirectory;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.RunRecorder;
 import dev.swarmsim.simulator.record.TraceLevel;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
@@ -47,7 +47,7 @@ final class RecordingSimulator extends ForwardingSimulator {
   }
 
   @Override
-  public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
+  public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     RunDirectory directory = directories.next(scenario.name());
     var recorder = new RunRecorder(scenario, options, level);
     List<RunLogLine> lines = new ArrayList<>();

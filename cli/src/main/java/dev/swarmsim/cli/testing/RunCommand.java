@@ -12,7 +12,7 @@ import dev.swarmsim.cli.report.ReportFormat;
 import dev.swarmsim.cli.report.RunResults;
 import dev.swarmsim.cli.testing.answers.Marking;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.nio.file.Path;
@@ -118,8 +118,8 @@ public final class RunCommand extends CliCommand {
       throw new UserErrorException(ExitCode.USAGE, "--columns works only with --format text");
     }
     recording.check();
-    RunSettings options =
-        recording.options(seed.map(RunSettings.DEFAULT::withSeed).orElse(RunSettings.DEFAULT));
+    RunOptions options =
+        recording.options(seed.map(RunOptions.DEFAULT::withSeed).orElse(RunOptions.DEFAULT));
     try (var sink = reporting.open(this)) {
       var batch =
           new ScenarioBatch(

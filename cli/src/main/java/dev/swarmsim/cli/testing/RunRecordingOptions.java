@@ -5,8 +5,8 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.text.DurationConverter;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.TraceLevel;
+import dev.swarmsim.simulator.run.RunOptions;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -56,7 +56,7 @@ final class RunRecordingOptions {
   private Supplier<Optional<Path>> kept = Optional::empty;
 
   /** Returns the options with {@code --until} applied. */
-  RunSettings options(RunSettings base) {
+  RunOptions options(RunOptions base) {
     return until.isPresent() ? base.until(until.get()) : base;
   }
 

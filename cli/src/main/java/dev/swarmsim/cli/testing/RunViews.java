@@ -6,9 +6,9 @@ import dev.swarmsim.cli.recording.HtmlReportWriter;
 import dev.swarmsim.cli.report.ColumnLog;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.cause.FailureExplanation;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.ClientLog;
 import dev.swarmsim.simulator.report.ReportRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -49,10 +49,10 @@ final class RunViews {
   }
 
   /** Returns the options with an observer for each requested view. */
-  RunSettings on(RunSettings options, ScenarioSpec scenario, Paint paint, Consumer<String> lines) {
+  RunOptions on(RunOptions options, ScenarioSpec scenario, Paint paint, Consumer<String> lines) {
     html.ifPresent(ReportSink::requireWritable);
     history.ifPresent(ReportSink::requireWritable);
-    RunSettings watched = options;
+    RunOptions watched = options;
     if (html.isPresent()) {
       recorder = Optional.of(new ReportRecorder(scenario));
       watched = recorder.get().on(watched);

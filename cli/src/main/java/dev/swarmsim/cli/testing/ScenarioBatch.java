@@ -16,10 +16,10 @@ import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
 import dev.swarmsim.simulator.cause.FailureExplainer;
 import dev.swarmsim.simulator.cause.FailureExplanation;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.RunTable;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 final class ScenarioBatch {
   private final Simulator simulator;
   private final ScenarioLoader loader;
-  private final RunSettings options;
+  private final RunOptions options;
   private final boolean verbose;
   private final CliContext context;
   private final Paint paint;
@@ -52,7 +52,7 @@ final class ScenarioBatch {
    */
   ScenarioBatch(
       Simulator simulator,
-      RunSettings options,
+      RunOptions options,
       boolean verbose,
       CliContext context,
       Paint paint,
@@ -145,13 +145,13 @@ final class ScenarioBatch {
             logLines.add(line);
           }
         };
-    RunSettings viewed = views.on(options, scenario, paint, lines);
-    RunSettings watched = printed.map(open -> open.on(viewed)).orElse(viewed);
+    RunOptions viewed = views.on(options, scenario, paint, lines);
+    RunOptions watched = printed.map(open -> open.on(viewed)).orElse(viewed);
     var tables = new ArrayList<List<List<String>>>();
     if (printsLog) {
       watched =
           watched.watchedBy(
-              new ClusterObserver() {
+              new Observer() {
                 @Override
                 public boolean showsTables() {
                   return true;
@@ -212,7 +212,7 @@ final class ScenarioBatch {
     lines.accept("trying the solution together with each damage that a careless repair may leave");
     var attack =
         new ExerciseAttack(
-            ExerciseAttack.plan(scenario, RunSettings.DEFAULT.withSeed(result.seed()))
+            ExerciseAttack.plan(scenario, RunOptions.DEFAULT.withSeed(result.seed()))
                 .parallelStream()
                 .filter(_ -> !context.interrupted().getAsBoolean())
                 .map(Supplier::get)

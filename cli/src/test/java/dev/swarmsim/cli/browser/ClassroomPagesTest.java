@@ -11,10 +11,10 @@ import dev.swarmsim.server.classroom.ClassStore;
 import dev.swarmsim.server.classroom.ClassroomServer;
 import dev.swarmsim.server.classroom.StartingPoint;
 import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
-import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import java.awt.image.BufferedImage;
@@ -144,8 +144,8 @@ class ClassroomPagesTest {
   }
 
   private static ClassroomServer open() throws Exception {
-    ScenarioParser reader = Orchestrators.parser();
-    LessonScript lesson = LessonLibrary.script("quorum-loss", reader).orElseThrow();
+    ScenarioReader reader = ScenarioRunner.reader();
+    Lesson lesson = LessonLibrary.script("quorum-loss", reader).orElseThrow();
     var header =
         new SessionHeader(
             SEED, 0, 0, false, new Build("test", "", ""), ScenarioWriter.write(lesson.scenario()));

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.page.CoursePage;
 import dev.swarmsim.simulator.lesson.page.LessonPage;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,11 +38,11 @@ class CourseInBrowserTest {
   @BeforeAll
   static void publish() throws IOException {
     Chromium.shared(); // Skips the tests before anything is built.
-    List<LessonScript> lessons =
+    List<Lesson> lessons =
         Stream.of("first-minute", "quorum-loss", "crash-any-managers", "break-it")
-            .map(name -> LessonLibrary.script(name, Orchestrators.parser()).orElseThrow())
+            .map(name -> LessonLibrary.script(name, ScenarioRunner.reader()).orElseThrow())
             .toList();
-    for (LessonScript lesson : lessons) {
+    for (Lesson lesson : lessons) {
       Files.writeString(
           site.resolve(lesson.name() + ".html"), LessonPage.html(rehearsal(lesson), lessons));
     }
@@ -188,7 +188,7 @@ class CourseInBrowserTest {
     Path file =
         Files.writeString(
             directory.resolve("lesson.html"),
-            LessonPage.html(rehearsal(LessonReader.read("x", text, Orchestrators.parser()))));
+            LessonPage.html(rehearsal(LessonReader.read("x", text, ScenarioRunner.reader()))));
     try (Browser browser = Browser.open(file.toUri().toString(), Browser.PHONE)) {
       browser.awaitText(".lesson-remark", markup);
 
@@ -220,7 +220,7 @@ class CourseInBrowserTest {
     assertEquals(List.of(), browser.accessibilityFindings());
   }
 
-  private static LessonRehearsal rehearsal(LessonScript lesson) {
+  private static LessonRehearsal rehearsal(Lesson lesson) {
     return new LessonRehearsal(lesson, SEED, () -> false);
   }
 

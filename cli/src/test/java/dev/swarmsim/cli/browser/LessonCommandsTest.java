@@ -4,17 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.LessonStep;
-import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.lesson.page.LessonPage;
 import dev.swarmsim.simulator.lesson.play.Evidence;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Step;
 import java.io.IOException;
@@ -72,7 +71,7 @@ class LessonCommandsTest {
   void copiedCommandsHaveTheOutcomeOfTheLesson(String name, @TempDir Path directory)
       throws IOException {
     Chromium.shared(); // Skips the test before anything is played.
-    LessonScript lesson = LessonLibrary.script(name, Orchestrators.parser()).orElseThrow();
+    Lesson lesson = LessonLibrary.script(name, ScenarioRunner.reader()).orElseThrow();
     Path page = Files.writeString(directory.resolve("a.html"), LessonPage.html(rehearsal(lesson)));
 
     for (List<Integer> path : pathsThroughEachChoice(lesson)) {
@@ -91,7 +90,7 @@ class LessonCommandsTest {
     }
   }
 
-  private static List<List<Integer>> pathsThroughEachChoice(LessonScript lesson) {
+  private static List<List<Integer>> pathsThroughEachChoice(Lesson lesson) {
     List<Integer> counts = lesson.steps().stream().map(step -> step.choices().size()).toList();
     var paths = new ArrayList<List<Integer>>();
     do {
@@ -114,7 +113,7 @@ class LessonCommandsTest {
   }
 
   /** Plays a lesson, and returns the commands that its steps have run on a machine. */
-  private static List<Evidence.Command> commands(LessonScript lesson, List<Integer> path) {
+  private static List<Evidence.Command> commands(Lesson lesson, List<Integer> path) {
     var commands = new ArrayList<Evidence.Command>();
     var listener =
         new LessonRehearsal.Listener() {
@@ -138,7 +137,7 @@ class LessonCommandsTest {
     return new Evidence.Command(one.node(), one.command(), lines, one.failed());
   }
 
-  private static LessonRehearsal rehearsal(LessonScript lesson) {
+  private static LessonRehearsal rehearsal(Lesson lesson) {
     return new LessonRehearsal(lesson, SEED, () -> false);
   }
 
@@ -154,12 +153,12 @@ class LessonCommandsTest {
       this.copies = new ArrayDeque<>(copies);
     }
 
-    LessonScript retype(LessonScript lesson, List<Integer> path) {
-      var steps = new ArrayList<ScriptStep>();
-      for (ScriptStep step : lesson.steps()) {
+    Lesson retype(Lesson lesson, List<Integer> path) {
+      var steps = new ArrayList<LessonStep>();
+      for (LessonStep step : lesson.steps()) {
         steps.add(retype(step, path.get(steps.size())));
       }
-      return new LessonScript(
+      return new Lesson(
           lesson.source(),
           lesson.title(),
           lesson.scenario(),
@@ -170,16 +169,16 @@ class LessonCommandsTest {
           lesson.next());
     }
 
-    private ScriptStep retype(ScriptStep step, int chosen) {
+    private LessonStep retype(LessonStep step, int chosen) {
       var choices = new ArrayList<>(step.choices());
       if (!choices.isEmpty()) {
-        ScriptStep.Choice one = choices.get(chosen);
-        choices.set(chosen, new ScriptStep.Choice(one.text(), retype(one.actions()), one.stops()));
+        LessonStep.Choice one = choices.get(chosen);
+        choices.set(chosen, new LessonStep.Choice(one.text(), retype(one.actions()), one.stops()));
       }
       Optional<LessonStep.Task> task =
           step.task()
               .map(one -> new LessonStep.Task(one.text(), retype(one.solution()), one.goal()));
-      return new ScriptStep(
+      return new LessonStep(
           step.line(),
           step.title(),
           step.layers(),
@@ -218,12 +217,12 @@ class LessonCommandsTest {
         return step;
       }
       String copy = copies.remove();
-      if (bothOrchestrators && command instanceof Action.Docker) {
+      if (bothOrchestrators && command.isDocker()) {
         // As in the terminal of such a lesson, docker means the swarm, which has no shell.
         return step.doing(command.with(command.on(), copy.replaceFirst("^docker ", "")));
       }
       return step.doing(
-          new Action.OtherClient(
+          new Action.Command(
               "shell",
               command.on(),
               copy,

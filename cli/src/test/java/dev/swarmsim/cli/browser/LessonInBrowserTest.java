@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.Pointer;
-import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.StepResult;
 import dev.swarmsim.simulator.scenario.write.TypedStep;
@@ -60,9 +60,9 @@ class LessonInBrowserTest {
         DESKTOP_ONLY.contains(name)
             ? start(name, seed, Learner.DESKTOP)
             : start(name, seed, Browser.PHONE, Learner.DESKTOP);
-    List<ScriptStep> steps = read(play -> play.lesson().steps());
+    List<LessonStep> steps = read(play -> play.lesson().steps());
 
-    for (ScriptStep step : steps) {
+    for (LessonStep step : steps) {
       play(step);
       if (step.equals(steps.getFirst())) {
         learner.onEachScreen(() -> assertEquals(List.of(), browser.accessibilityFindings()));
@@ -146,7 +146,7 @@ class LessonInBrowserTest {
     return browser;
   }
 
-  private static void play(ScriptStep step) {
+  private static void play(LessonStep step) {
     learner.read();
     if (!step.choices().isEmpty()) {
       learner.choose(0);

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.compare.KubernetesPhase;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -219,7 +219,7 @@ class LiveDiagramTest {
 
   /** Returns each node's name, Raft role, term and running tasks in the engine. */
   private static List<String> actual(SessionWorld world) {
-    return world.live().enter(SimStage::nodes).join().stream()
+    return world.live().enter(WorldStage::nodes).join().stream()
         .map(node ->
             "%s %s %s %s"
                 .formatted(node.name(), node.role(), node.term(), String.join(",", node.running())))

@@ -9,11 +9,11 @@ import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class ServedPage implements AutoCloseable {
   ServedPage(String cluster, long seed, Browser.Screen screen)
       throws IOException, ScenarioException {
     Chromium.shared(); // Skips the test before anything is opened.
-    ScenarioParser reader = Orchestrators.parser();
+    ScenarioReader reader = ScenarioRunner.reader();
     String text = "scenario: 1\nname: page\nnetwork: {wire: direct}\ncluster: {" + cluster + "}\n";
     ScenarioSpec scenario = reader.read("page", text);
     var header = new SessionHeader(seed, 0, 0, false, new Build("test", "1a2b3c4", "test"), text);
@@ -41,7 +41,7 @@ final class ServedPage implements AutoCloseable {
         SessionWorld.open(
             header,
             scenario,
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             EngineServer.handlers(scenario.cluster(), reader),
             Journal.NONE,
             true,

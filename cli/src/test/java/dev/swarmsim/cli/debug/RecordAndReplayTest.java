@@ -8,8 +8,8 @@ import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.cli.testing.ForwardingSimulator;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
@@ -234,7 +234,7 @@ class RecordAndReplayTest {
     }
 
     @Override
-    public RunResult run(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
+    public RunResult run(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
       runs++;
       return super.run(scenario, runs == 1 ? options : options.withSeed(5), log);
     }

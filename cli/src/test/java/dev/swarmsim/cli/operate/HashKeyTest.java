@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.operate;
 
 import static dev.swarmsim.cli.operate.ImportFixtures.assertContains;
+import static dev.swarmsim.cli.operate.ImportFixtures.capture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -9,7 +10,7 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.simulator.imported.HashKeys;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
@@ -71,7 +72,7 @@ class HashKeyTest {
     WorldStage stage = ImportFixtures.open(scenario);
     ImportFixtures.docker(stage, "stack deploy -c stack.yml s");
     stage.runFor(ImportFixtures.MINUTE_NANOS);
-    try (var engine = new CannedEngine(stage.capture().objects())) {
+    try (var engine = new CannedEngine(capture(stage).objects())) {
       return importTo(
           name,
           Stream.concat(Stream.of("-H", engine.host()), Stream.of(options)).toArray(String[]::new));
@@ -119,7 +120,7 @@ class HashKeyTest {
 
     WorldStage stage = ImportFixtures.open(ImportFixtures.scenario("cluster: {managers: 1}"));
     stage.runFor(ImportFixtures.MINUTE_NANOS);
-    try (var engine = new CannedEngine(stage.capture().objects())) {
+    try (var engine = new CannedEngine(capture(stage).objects())) {
       String second = home.resolve("b.swarm").toString();
       var result = type("import", "-H", engine.host(), "--earlier", first, "-o", second);
 
@@ -152,7 +153,7 @@ class HashKeyTest {
     SwarmFile file = swarm(importSwarm("a.swarm", "first"));
     WorldStage copy = ImportFixtures.open(file);
 
-    assertEquals(file.hidden(), copy.capture().hidden());
+    assertEquals(file.hidden(), capture(copy).hidden());
     assertFalse(
         ImportFixtures.docker(copy, "info -f '{{json .Swarm}}'").contains(file.hidden().key()));
   }
@@ -188,7 +189,7 @@ class HashKeyTest {
   void sharedScenarioLacksTheKeyOfAnEarlierRelease(String name) throws IOException {
     String text = Files.readString(ImportFixtures.SHOP.resolveSibling(name));
     String key = text.replaceFirst("(?s).*?\"hashKey\": \"(\\w{32})\".*", "$1");
-    ImportedCluster file = Orchestrators.parser().swarmFiles().parse(text);
+    ImportedCluster file = ScenarioRunner.reader().swarmFiles().parse(text);
 
     assertEquals(32, key.length());
     assertFalse(file.withoutValues("random").text().contains(key));

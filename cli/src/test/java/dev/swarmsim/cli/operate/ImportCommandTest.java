@@ -4,6 +4,7 @@ import static dev.swarmsim.cli.operate.ImportFixtures.MINUTE_NANOS;
 import static dev.swarmsim.cli.operate.ImportFixtures.SHOP;
 import static dev.swarmsim.cli.operate.ImportFixtures.assertContains;
 import static dev.swarmsim.cli.operate.ImportFixtures.assertRejected;
+import static dev.swarmsim.cli.operate.ImportFixtures.capture;
 import static dev.swarmsim.cli.operate.ImportFixtures.docker;
 import static dev.swarmsim.cli.operate.ImportFixtures.imported;
 import static dev.swarmsim.cli.operate.ImportFixtures.open;
@@ -24,7 +25,7 @@ import dev.swarmsim.scheduler.model.StoreSnapshot;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.simulator.imported.SwarmFile;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -100,8 +101,8 @@ class ImportCommandTest {
     docker(stage, "service update -d --force s_app");
     stage.runFor(MINUTE_NANOS);
     StoreSnapshot.Builder objects =
-        ((Store) stage.objects("m1").orElseThrow())
-            .save().toBuilder().clearNodes().addAllNodes(stage.capture().objects().getNodesList());
+        ((Store) ImportFixtures.world(stage).objects("m1").orElseThrow())
+            .save().toBuilder().clearNodes().addAllNodes(capture(stage).objects().getNodesList());
     objects.getSecretsBuilder(0).getSpecBuilder().clearData();
     objects
         .getTasksBuilder(0)
@@ -291,7 +292,7 @@ class ImportCommandTest {
       assertEquals(10_000, file.objects().getTasksCount());
       assertTrue(file.text().length() < FileLimit.SWARM.maxBytes() / 8);
       assertTrue(lock.length() < FileLimit.SCENARIO.maxBytes() / 8);
-      assertEquals(Optional.of(file), SwarmFile.of(Orchestrators.parser().read("lock", lock)));
+      assertEquals(Optional.of(file), SwarmFile.of(ScenarioRunner.reader().read("lock", lock)));
     }
   }
 

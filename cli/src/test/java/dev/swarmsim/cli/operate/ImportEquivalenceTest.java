@@ -1,6 +1,7 @@
 package dev.swarmsim.cli.operate;
 
 import static dev.swarmsim.cli.operate.ImportFixtures.MINUTE_NANOS;
+import static dev.swarmsim.cli.operate.ImportFixtures.capture;
 import static dev.swarmsim.cli.operate.ImportFixtures.imported;
 import static dev.swarmsim.cli.operate.ImportFixtures.open;
 import static dev.swarmsim.cli.operate.ImportFixtures.running;
@@ -87,12 +88,12 @@ class ImportEquivalenceTest {
       served.with(stage -> apply(stage, "stack deploy -c a.yml s") + apply(stage, history));
       SwarmFile file = imported(shell(home), "-H", served.host("m1"));
 
-      String real = served.with(stage -> apply(stage, change) + outcome(file, stage.capture()));
+      String real = served.with(stage -> apply(stage, change) + outcome(file, capture(stage)));
       WorldStage copy = open(file, scenario);
 
       assertEquals(
           real,
-          apply(copy, change) + outcome(file, copy.capture()),
+          apply(copy, change) + outcome(file, capture(copy)),
           history + "; " + change + "\n" + files);
     }
   }

@@ -9,12 +9,17 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
+import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.WorldCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +49,7 @@ final class ImportFixtures {
   }
 
   static ScenarioSpec scenario(String yaml) throws ScenarioException {
-    return Orchestrators.parser()
+    return ScenarioRunner.reader()
         .read("test", "scenario: 1\nname: test\nnetwork: {wire: direct}\n" + yaml);
   }
 
@@ -67,8 +72,16 @@ final class ImportFixtures {
     assertTrue(whole.toString().contains(part), whole::toString);
   }
 
+  static SimWorld world(WorldStage stage) {
+    return SwarmCluster.of(stage.cluster()).world();
+  }
+
+  static SwarmFile capture(WorldStage stage) {
+    return WorldCapture.of(world(stage));
+  }
+
   static WorldStage open(ScenarioSpec scenario) {
-    return WorldStage.open(scenario, scenario.seed());
+    return Orchestrators.open(scenario, RunOptions.DEFAULT, 0);
   }
 
   /** Opens a swarm file with the files and settings of another scenario. */
@@ -98,7 +111,7 @@ final class ImportFixtures {
   /** Returns the ids of the tasks that run a minute later. */
   static List<String> runningLater(WorldStage stage) {
     stage.runFor(MINUTE_NANOS);
-    return running(stage.capture());
+    return running(capture(stage));
   }
 
   static List<String> running(SwarmFile file) {

@@ -4,6 +4,7 @@ import static dev.swarmsim.cli.operate.ImportFixtures.MINUTE_NANOS;
 import static dev.swarmsim.cli.operate.ImportFixtures.SHOP;
 import static dev.swarmsim.cli.operate.ImportFixtures.assertContains;
 import static dev.swarmsim.cli.operate.ImportFixtures.assertRejected;
+import static dev.swarmsim.cli.operate.ImportFixtures.capture;
 import static dev.swarmsim.cli.operate.ImportFixtures.docker;
 import static dev.swarmsim.cli.operate.ImportFixtures.imported;
 import static dev.swarmsim.cli.operate.ImportFixtures.open;
@@ -131,10 +132,10 @@ class ImportSavedOutputTest {
     WorldStage copy = open(file);
     docker(copy, "stack deploy -c shop-stack.yml shop");
 
-    assertEquals(withTasks, running(real.capture()).equals(running(file)));
+    assertEquals(withTasks, running(capture(real)).equals(running(file)));
     assertFalse(running(file).isEmpty());
     assertEquals(running(file), runningLater(copy));
-    assertEquals(specs(file), specs(copy.capture()));
+    assertEquals(specs(file), specs(capture(copy)));
   }
 
   private static List<ServiceSpec> specs(SwarmFile file) {
@@ -214,7 +215,7 @@ class ImportSavedOutputTest {
 
     docker(copy, deploy);
 
-    assertEquals(specs(file), specs(copy.capture()));
+    assertEquals(specs(file), specs(capture(copy)));
   }
 
   @Test

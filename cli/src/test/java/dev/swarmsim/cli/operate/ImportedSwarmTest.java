@@ -3,6 +3,7 @@ package dev.swarmsim.cli.operate;
 import static dev.swarmsim.cli.operate.ImportFixtures.MINUTE_NANOS;
 import static dev.swarmsim.cli.operate.ImportFixtures.SHOP;
 import static dev.swarmsim.cli.operate.ImportFixtures.assertContains;
+import static dev.swarmsim.cli.operate.ImportFixtures.capture;
 import static dev.swarmsim.cli.operate.ImportFixtures.docker;
 import static dev.swarmsim.cli.operate.ImportFixtures.open;
 import static dev.swarmsim.cli.operate.ImportFixtures.running;
@@ -135,7 +136,7 @@ class ImportedSwarmTest {
     docker(real, "service create --name web --replicas 4 nginx");
     docker(real, "service update -d " + change + " web");
     real.runFor(MINUTE_NANOS);
-    WorldStage copy = open(SwarmFile.of(new HiddenValues("key").hide(real.capture().capture())));
+    WorldStage copy = open(SwarmFile.of(new HiddenValues("key").hide(capture(real).capture())));
     copy.runFor(5 * MINUTE_NANOS);
 
     assertEquals("paused\n", docker(copy, "service inspect -f {{.UpdateStatus.State}} web"));
@@ -145,7 +146,7 @@ class ImportedSwarmTest {
             .find());
     docker(copy, "service rollback -d web");
     assertEquals(4, runningLater(copy).size());
-    assertEquals(3, runningLater(copy).stream().filter(running(real.capture())::contains).count());
+    assertEquals(3, runningLater(copy).stream().filter(running(capture(real))::contains).count());
   }
 
   @ParameterizedTest
@@ -157,10 +158,10 @@ class ImportedSwarmTest {
     docker(real, "service update -d " + change + " web");
     real.runFor(MINUTE_NANOS / 8);
 
-    List<String> updated = runningLater(open(real.capture()));
+    List<String> updated = runningLater(open(capture(real)));
 
     assertTrue(Collections.disjoint(old, updated));
-    assertEquals(1, updated.stream().filter(running(real.capture())::contains).count());
+    assertEquals(1, updated.stream().filter(running(capture(real))::contains).count());
   }
 
   @Test
@@ -168,7 +169,7 @@ class ImportedSwarmTest {
     WorldStage real = open(scenario("cluster: {managers: 1}\nservices: {web: {start: 20s}}"));
     docker(real, "service create --name web busybox sleep 100000");
     docker(real, "service update --force web");
-    WorldStage copy = open(SwarmFile.of(new HiddenValues("key").hide(real.capture().capture())));
+    WorldStage copy = open(SwarmFile.of(new HiddenValues("key").hide(capture(real).capture())));
     long offsetNanos = real.nowNanos() - copy.nowNanos();
 
     List.of(real, copy).forEach(stage -> docker(stage, "service update --force web"));
@@ -186,7 +187,7 @@ class ImportedSwarmTest {
     docker(real, "node update --availability active m1");
 
     assertEquals(1, runningLater(real).size());
-    assertFalse(real.capture().notes().toString().contains("time to start"));
+    assertFalse(capture(real).notes().toString().contains("time to start"));
   }
 
   @Test
@@ -196,7 +197,7 @@ class ImportedSwarmTest {
     docker(real, "service create --name web --network tiny nginx");
     docker(real, "service scale -d web=9");
 
-    assertEquals(runningLater(real), runningLater(open(real.capture())));
+    assertEquals(runningLater(real), runningLater(open(capture(real))));
   }
 
   @Test
@@ -242,7 +243,7 @@ class ImportedSwarmTest {
   void recoverUnlocksAndNeverForcesASwarmWithAutolock() throws Exception {
     WorldStage real = open(scenario("cluster: {managers: 5}"));
     docker(real, "swarm update --autolock");
-    Path file = Files.writeString(home.resolve("a.swarm"), real.capture().text());
+    Path file = Files.writeString(home.resolve("a.swarm"), capture(real).text());
 
     String text = type(7, "recover", file, "--down", "m1,m2,m3,m4");
 
@@ -289,7 +290,7 @@ class ImportedSwarmTest {
     WorldStage real = open(scenario("cluster: {managers: {count: 5, zones: [a, b]}, workers: 1}"));
     Path file =
         Files.writeString(
-            home.resolve("a.swarm"), real.capture().withDown(List.of("m1", "m2", "m3")).text());
+            home.resolve("a.swarm"), capture(real).withDown(List.of("m1", "m2", "m3")).text());
 
     String text = type(7, "recover", file, "--from", "m5");
 
@@ -338,12 +339,12 @@ class ImportedSwarmTest {
     real.crash(List.of("m2", "m3"));
     docker(real, "swarm init --force-new-cluster");
     real.runFor(MINUTE_NANOS);
-    WorldStage copy = open(real.capture());
+    WorldStage copy = open(capture(real));
     copy.restart(List.of("m2"));
     copy.runFor(MINUTE_NANOS);
 
-    assertEquals(List.of("m1"), copy.capture().liveManagers());
-    assertContains("m2 is a worker", real.capture().notes());
+    assertEquals(List.of("m1"), capture(copy).liveManagers());
+    assertContains("m2 is a worker", capture(real).notes());
   }
 
   @ParameterizedTest
@@ -366,7 +367,7 @@ class ImportedSwarmTest {
                 "cluster: {managers: 1}\nfiles: {s.yml: \"" + Files.readString(stack) + "\"}"));
     docker(real, "stack deploy -c s.yml shop");
     real.runFor(MINUTE_NANOS);
-    String text = SwarmFile.of(new HiddenValues("key").hide(real.capture().capture())).text();
+    String text = SwarmFile.of(new HiddenValues("key").hide(capture(real).capture())).text();
     Path file = Files.writeString(home.resolve("a.swarm"), text);
 
     assertFalse(text.contains("hunter2"));

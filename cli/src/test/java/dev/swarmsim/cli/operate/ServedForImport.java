@@ -7,9 +7,8 @@ import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.run.ClusterStage;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
@@ -27,8 +26,8 @@ final class ServedForImport implements AutoCloseable {
         SessionWorld.open(
             header,
             scenario,
-            RunSettings.DEFAULT,
-            EngineServer.handlers(scenario.cluster(), Orchestrators.parser()),
+            RunOptions.DEFAULT,
+            EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader()),
             Journal.NONE,
             true,
             new ThreadedHost());
@@ -39,7 +38,7 @@ final class ServedForImport implements AutoCloseable {
   }
 
   <T> T with(Function<WorldStage, T> action) {
-    return world.live().enter(stage -> action.apply((WorldStage) ClusterStage.of(stage))).join();
+    return world.live().enter(action).join();
   }
 
   String host(String node) {

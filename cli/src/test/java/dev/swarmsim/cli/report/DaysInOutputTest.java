@@ -3,13 +3,12 @@ package dev.swarmsim.cli.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.text.VirtualTimes;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +26,7 @@ final class DaysInOutputTest {
         expect: {at: [{time: 2d3m, that: not writable}]}
         """;
     RunResult result =
-        ScenarioRun.run(Orchestrators.parser().read("days.yaml", text), RunSettings.DEFAULT);
+        ScenarioRunner.run(ScenarioRunner.reader().read("days.yaml", text), RunOptions.DEFAULT);
 
     Failure failure = result.failure().orElseThrow();
     assertEquals("at 2d3m: not writable", failure.check());

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,10 +63,10 @@ final class RunLogTest {
   private static String log(String cluster, String steps) throws ScenarioException {
     String text =
         "{scenario: 1, name: log, cluster: {%s}, steps: [%s], ends: 50s}".formatted(cluster, steps);
-    ScenarioSpec scenario = Orchestrators.parser().read("log.yaml", text);
+    ScenarioSpec scenario = ScenarioRunner.reader().read("log.yaml", text);
     var lines = new ArrayList<String>();
     var log = new RunLog(scenario, false, Paint.PLAIN, lines::add);
-    ScenarioRun.run(scenario, log.on(RunSettings.DEFAULT).loggedTo(log::print));
+    ScenarioRunner.run(scenario, log.on(RunOptions.DEFAULT).loggedTo(log::print));
     log.end();
     return String.join("\n", lines);
   }

@@ -6,14 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.machine.check.RaftStep;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.text.VirtualTimes;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -148,10 +147,10 @@ final class StatusLogTest {
           }
         });
     var writes = new Writes();
-    RunSettings options = RunSettings.DEFAULT.withSeed(seed);
+    RunOptions options = RunOptions.DEFAULT.withSeed(seed);
 
     RunResult watched =
-        ScenarioRun.run(DefaultCampaign.spec(), options.watchedBy(log).watchedBy(writes));
+        ScenarioRunner.run(DefaultCampaign.scenario(), options.watchedBy(log).watchedBy(writes));
     log.end();
 
     assertFalse(writes.committedNanos.isEmpty());
@@ -160,11 +159,12 @@ final class StatusLogTest {
       assertFalse(
           state.getValue() && state.equals(lost.floorEntry(committedNanos)), entry + " in " + lost);
     });
-    assertEquals(ScenarioRun.run(DefaultCampaign.spec(), options).traceHash(), watched.traceHash());
+    assertEquals(
+        ScenarioRunner.run(DefaultCampaign.scenario(), options).traceHash(), watched.traceHash());
   }
 
   /** Notes when leaders append and commit their entries. */
-  private static final class Writes implements ClusterObserver {
+  private static final class Writes implements Observer {
     private final Map<String, Long> appendedNanos = new TreeMap<>();
     private final Map<String, Long> committedNanos = new TreeMap<>();
 
@@ -188,8 +188,8 @@ final class StatusLogTest {
     var log =
         new StatusLog((time, line) -> lines.add(VirtualTimes.clock(time) + " " + line.text()));
     RunResult result =
-        ScenarioRun.run(
-            Orchestrators.parser().read("status.yaml", text), RunSettings.DEFAULT.watchedBy(log));
+        ScenarioRunner.run(
+            ScenarioRunner.reader().read("status.yaml", text), RunOptions.DEFAULT.watchedBy(log));
     log.end();
     assertTrue(result.held(), result.checks().toString());
     return lines;

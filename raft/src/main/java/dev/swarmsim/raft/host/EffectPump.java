@@ -54,14 +54,6 @@ public final class EffectPump {
     }
   }
 
-  /**
-   * The former name of {@link Handler}.
-   *
-   * @deprecated implement that interface
-   */
-  @Deprecated
-  public interface Hands extends Handler {}
-
   private final RaftNode raft;
   private final Handler handler;
   private final ArrayDeque<Input> inputs = new ArrayDeque<>();
@@ -78,17 +70,6 @@ public final class EffectPump {
   public EffectPump(RaftNode raft, Handler handler) {
     this.raft = raft;
     this.handler = handler;
-  }
-
-  /**
-   * Creates a pump for a handler of the former interface.
-   *
-   * @deprecated pass a {@link Handler}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public EffectPump(RaftNode raft, Hands handler) {
-    this(raft, (Handler) handler);
   }
 
   /** Returns the member. */

@@ -84,16 +84,6 @@ public final class RaftServer implements AutoCloseable {
     return start(options, machine, wiring, Optional.empty());
   }
 
-  /** Starts a member as {@link #start(RaftServerOptions, StateMachine)} does. */
-  public static RaftServer start(RaftSettings settings, StateMachine machine) {
-    return start(settings.toOptions(), machine);
-  }
-
-  /** Starts a member as {@link #start(RaftServerOptions, StateMachine, Wiring)} does. */
-  public static RaftServer start(RaftSettings settings, StateMachine machine, Wiring wiring) {
-    return start(settings.toOptions(), machine, wiring);
-  }
-
   private static RaftServer start(
       RaftServerOptions options, StateMachine machine, Wiring wiring, Optional<TcpWiring> own) {
     var server = new RaftServer(options, machine, wiring, own, new RealRuntime(options.id()));

@@ -4,26 +4,38 @@ import dev.swarmsim.raft.Configuration;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftConfig;
+import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.transport.LinkConfig;
+import dev.swarmsim.raft.transport.NettyTransport;
 import java.util.Objects;
 
 /**
- * Immutable options of a {@link RaftServer}; the successor of the record {@link RaftSettings},
- * which cannot gain new settings.
+ * Immutable options of a {@link RaftServer}.
  *
  * <pre>{@code
  * RaftServerOptions.founder(id, "tickets", founders, storage).snapshotEveryEntries(10_000).build()
  * }</pre>
  */
 public final class RaftServerOptions {
+  /** Space in a message besides its entries or snapshot chunk, mostly for a configuration. */
+  private static final int MESSAGE_OVERHEAD_BYTES = 64 << 10;
+
+  static final int DEFAULT_SNAPSHOT_EVERY_ENTRIES = 100_000;
   private static final long DEFAULT_SNAPSHOT_EVERY_BYTES = 64L << 20;
   private static final long DEFAULT_MAX_LOG_BYTES = 16L << 30;
   private static final long DEFAULT_MAX_RESULT_BYTES = 32L << 20;
   private static final int DEFAULT_MAX_CLIENT_CONNECTIONS = 4096;
 
-  /** The settings that the record has, validated by it. Later settings are fields beside it. */
-  private final RaftSettings settings;
-
+  private final MemberId id;
+  private final String address;
+  private final String cluster;
+  private final Configuration founders;
+  private final Storage storage;
+  private final RaftConfig raft;
+  private final int snapshotEveryEntries;
+  private final LinkConfig links;
+  private final int maxFrameBytes;
+  private final RaftMetrics metrics;
   private final long snapshotEveryBytes;
   private final long catchUpBytes;
   private final long snapshotBytesPerSecond;
@@ -35,25 +47,42 @@ public final class RaftServerOptions {
   private final boolean reuseSegments;
   private final System.Logger logger;
 
-  /**
-   * Creates options that behave as the record did: only the number of entries triggers a snapshot.
-   */
-  RaftServerOptions(RaftSettings settings) {
-    this.settings = settings;
-    snapshotEveryBytes = Long.MAX_VALUE;
-    catchUpBytes = Runtime.getRuntime().maxMemory() / 4;
+  /** Creates the default options. */
+  private RaftServerOptions(Member self, String cluster, Configuration founders, Storage storage) {
+    long heapBytes = Runtime.getRuntime().maxMemory();
+    this.id = self.id();
+    this.address = self.address();
+    this.cluster = cluster;
+    this.founders = founders;
+    this.storage = storage;
+    raft = RaftConfig.local();
+    snapshotEveryEntries = DEFAULT_SNAPSHOT_EVERY_ENTRIES;
+    links = LinkConfig.DEFAULT;
+    maxFrameBytes = NettyTransport.Settings.DEFAULT_MAX_FRAME_BYTES;
+    metrics = RaftMetrics.NONE;
+    snapshotEveryBytes = DEFAULT_SNAPSHOT_EVERY_BYTES;
+    catchUpBytes = Long.MAX_VALUE;
     snapshotBytesPerSecond = Long.MAX_VALUE;
-    logCacheBytes = Runtime.getRuntime().maxMemory() / 8;
-    maxLogBytes = Long.MAX_VALUE;
+    logCacheBytes = heapBytes / 8;
+    maxLogBytes = storage instanceof Storage.Memory ? heapBytes / 3 : DEFAULT_MAX_LOG_BYTES;
     maxResultBytes = DEFAULT_MAX_RESULT_BYTES;
-    maxClientBytes = Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8);
+    maxClientBytes = Math.max(16L << 20, heapBytes / 8);
     maxClientConnections = DEFAULT_MAX_CLIENT_CONNECTIONS;
-    reuseSegments = settings.storage() instanceof Storage.Files;
+    reuseSegments = storage instanceof Storage.Files;
     logger = System.getLogger("dev.swarmsim.raft");
   }
 
-  private RaftServerOptions(RaftSettings settings, Builder builder) {
-    this.settings = settings;
+  private RaftServerOptions(Builder builder) {
+    id = builder.from.id;
+    address = builder.from.address;
+    cluster = builder.from.cluster;
+    founders = builder.from.founders;
+    storage = builder.from.storage;
+    raft = builder.raft;
+    snapshotEveryEntries = (int) atLeast(1, builder.snapshotEveryEntries, "snapshotEveryEntries");
+    links = builder.links;
+    maxFrameBytes = fitting(builder.maxFrameBytes, raft);
+    metrics = builder.metrics;
     snapshotEveryBytes = atLeast(1, builder.snapshotEveryBytes, "snapshotEveryBytes");
     catchUpBytes = atLeast(0, builder.catchUpBytes, "catchUpBytes");
     snapshotBytesPerSecond = atLeast(1, builder.snapshotBytesPerSecond, "snapshotBytesPerSecond");
@@ -74,16 +103,17 @@ public final class RaftServerOptions {
     return value;
   }
 
-  private static Builder builder(RaftSettings settings) {
-    return settings
-        .toOptions()
-        .but()
-        .snapshotEveryBytes(DEFAULT_SNAPSHOT_EVERY_BYTES)
-        .catchUpBytes(Long.MAX_VALUE)
-        .maxLogBytes(
-            settings.storage() instanceof Storage.Memory
-                ? Runtime.getRuntime().maxMemory() / 3
-                : DEFAULT_MAX_LOG_BYTES);
+  private static int fitting(int maxFrameBytes, RaftConfig raft) {
+    int largest =
+        Math.max(
+            Math.max(raft.maxMessageBytes(), RaftNode.MAX_COMMAND_BYTES),
+            raft.snapshotChunkBytes());
+    if (maxFrameBytes < (long) largest + MESSAGE_OVERHEAD_BYTES) {
+      throw new IllegalArgumentException(
+          "maxFrameBytes (%d) must be %d more than the largest message (%d)"
+              .formatted(maxFrameBytes, MESSAGE_OVERHEAD_BYTES, largest));
+    }
+    return maxFrameBytes;
   }
 
   /**
@@ -94,12 +124,19 @@ public final class RaftServerOptions {
    */
   public static Builder founder(
       MemberId id, String cluster, Configuration founders, Storage storage) {
-    return builder(RaftSettings.founder(id, cluster, founders, storage));
+    Member self =
+        founders
+            .member(id)
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "member %s is not among the initial members %s"
+                        .formatted(id, founders.members())));
+    return new RaftServerOptions(self, cluster, founders, storage).but();
   }
 
   /** Returns a builder for a member that will be added to an existing group. */
   public static Builder joiner(Member self, String cluster, Storage storage) {
-    return builder(RaftSettings.joiner(self, cluster, storage));
+    return new RaftServerOptions(self, cluster, Configuration.EMPTY, storage).but();
   }
 
   /** Returns a builder initialized with these options. */
@@ -109,52 +146,52 @@ public final class RaftServerOptions {
 
   /** Returns this member's id. */
   public MemberId id() {
-    return settings.id();
+    return id;
   }
 
   /** Returns the listen address, also used by peers, as {@code host:port}. */
   public String address() {
-    return settings.address();
+    return address;
   }
 
   /** Returns the name of the group. Connections from other groups are rejected. */
   public String cluster() {
-    return settings.cluster();
+    return cluster;
   }
 
   /** Returns the initial membership, which is ignored once there is a log; empty for a joiner. */
   public Configuration founders() {
-    return settings.founders();
+    return founders;
   }
 
   /** Returns the location of the log. */
   public Storage storage() {
-    return settings.storage();
+    return storage;
   }
 
   /** Returns the value of {@link Builder#raft}. */
   public RaftConfig raft() {
-    return settings.raft();
+    return raft;
   }
 
   /** Returns the value of {@link Builder#snapshotEveryEntries}. */
   public int snapshotEveryEntries() {
-    return settings.snapshotEveryEntries();
+    return snapshotEveryEntries;
   }
 
   /** Returns the value of {@link Builder#links}. */
   public LinkConfig links() {
-    return settings.links();
+    return links;
   }
 
   /** Returns the value of {@link Builder#maxFrameBytes}. */
   public int maxFrameBytes() {
-    return settings.maxFrameBytes();
+    return maxFrameBytes;
   }
 
   /** Returns the value of {@link Builder#metrics}. */
   public RaftMetrics metrics() {
-    return settings.metrics();
+    return metrics;
   }
 
   /** Returns the value of {@link Builder#snapshotEveryBytes}. */
@@ -391,19 +428,7 @@ public final class RaftServerOptions {
      * @throws IllegalArgumentException if a value is out of range
      */
     public RaftServerOptions build() {
-      return new RaftServerOptions(
-          new RaftSettings(
-              from.id(),
-              from.address(),
-              from.cluster(),
-              from.founders(),
-              raft,
-              from.storage(),
-              snapshotEveryEntries,
-              links,
-              maxFrameBytes,
-              metrics),
-          this);
+      return new RaftServerOptions(this);
     }
   }
 }

@@ -55,17 +55,6 @@ public final class Rescue {
     };
   }
 
-  /**
-   * The former name of {@link #forceNewCluster}.
-   *
-   * @deprecated use that method
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static LogPosition alone(Storage storage, Member self) {
-    return forceNewCluster(storage, self);
-  }
-
   private static LogPosition forceNewCluster(Disk disk, Member self) {
     var opened =
         WriteAheadLog.openWithCache(

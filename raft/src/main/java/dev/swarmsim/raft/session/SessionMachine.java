@@ -16,20 +16,6 @@ public final class SessionMachine implements StateMachine {
   /** Maximum number of unacknowledged results cached per session. */
   public static final int MAX_CACHED_RESULTS = 1024;
 
-  /**
-   * Former name of {@link #DEFAULT_MAX_SESSIONS}.
-   *
-   * @deprecated use {@link #DEFAULT_MAX_SESSIONS}
-   */
-  @Deprecated public static final int DEFAULT_MOST_SESSIONS = DEFAULT_MAX_SESSIONS;
-
-  /**
-   * Former name of {@link #MAX_CACHED_RESULTS}.
-   *
-   * @deprecated use {@link #MAX_CACHED_RESULTS}
-   */
-  @Deprecated public static final int MOST_ANSWERS = MAX_CACHED_RESULTS;
-
   private final SessionTable table;
 
   /** Creates a wrapper with a limit of {@link #DEFAULT_MAX_SESSIONS}. */

@@ -127,28 +127,6 @@ public final class NettyTransport<M> implements Transport<M> {
     return switchboard.lastRejection();
   }
 
-  /**
-   * The former name of {@link #lastError}.
-   *
-   * @deprecated use that method
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Optional<String> trouble(String peer) {
-    return lastError(peer);
-  }
-
-  /**
-   * The former name of {@link #lastRejection}.
-   *
-   * @deprecated use that method
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Optional<String> lastRefusal() {
-    return lastRejection();
-  }
-
   @Override
   public void close() {
     if (wiring.loop().inEventLoop()) {

@@ -79,7 +79,7 @@ class MisuseTest {
   void storageOfAnotherMemberIsRejected() throws Exception {
     start(LoopbackPorts.freeAddress()).close();
     var other = new Member(new MemberId(2), LoopbackPorts.freeAddress(), "");
-    var settings = RaftSettings.joiner(other, "misuse", new Storage.Files(directory));
+    var settings = RaftServerOptions.joiner(other, "misuse", new Storage.Files(directory)).build();
 
     var error =
         assertThrows(
@@ -96,11 +96,12 @@ class MisuseTest {
   @Test
   void messagesLongerThanAFrameAreRejectedAtAnyLength() {
     var self = new Member(ONE, "10.0.0.1:7101", "");
-    var settings = RaftSettings.joiner(self, "misuse", new Storage.Memory());
+    var settings = RaftServerOptions.joiner(self, "misuse", new Storage.Memory()).build();
     for (int bytes : new int[] {4 << 20, Integer.MAX_VALUE}) {
       var config = settings.raft().but().maxMessageBytes(bytes).build();
 
-      var error = assertThrows(IllegalArgumentException.class, () -> settings.withRaft(config));
+      var error =
+          assertThrows(IllegalArgumentException.class, () -> settings.but().raft(config).build());
 
       assertEquals(
           "maxFrameBytes (4194304) must be 65536 more than the largest message (" + bytes + ")",
@@ -133,7 +134,8 @@ class MisuseTest {
 
   private RaftServer start(String address) {
     var alone = Configuration.of(List.of(new Member(ONE, address, "")));
-    var settings = RaftSettings.founder(ONE, "misuse", alone, new Storage.Files(directory));
+    var settings =
+        RaftServerOptions.founder(ONE, "misuse", alone, new Storage.Files(directory)).build();
     return RaftServer.start(settings, new ListMachine());
   }
 }

@@ -208,7 +208,9 @@ class RaftServerTest {
     Configuration founders = group.found(1, id -> new Storage.Memory());
     var files = new Storage.Files(directory);
     var again =
-        RaftSettings.founder(founders.voters().getFirst().id(), TestGroup.CLUSTER, founders, files);
+        RaftServerOptions.founder(
+                founders.voters().getFirst().id(), TestGroup.CLUSTER, founders, files)
+            .build();
 
     assertThrows(CannotListenException.class, () -> RaftServer.start(again, new ListMachine()));
 
@@ -222,11 +224,12 @@ class RaftServerTest {
     group.stopAll();
     var alone =
         RaftServer.start(
-            RaftSettings.founder(
-                founders.voters().getFirst().id(),
-                TestGroup.CLUSTER,
-                founders,
-                new Storage.Memory()),
+            RaftServerOptions.founder(
+                    founders.voters().getFirst().id(),
+                    TestGroup.CLUSTER,
+                    founders,
+                    new Storage.Memory())
+                .build(),
             new ListMachine());
 
     alone.close();

@@ -46,7 +46,7 @@ class RescueTest {
 
     assertEquals(new LogPosition(first.index() + 1, first.term() + 1), again);
     var machine = new ListMachine();
-    var settings = RaftSettings.joiner(self, TestGroup.CLUSTER, storage);
+    var settings = RaftServerOptions.joiner(self, TestGroup.CLUSTER, storage).build();
     try (var alone = RaftServer.start(settings, machine)) {
       while (!alone.status().leads()) {
         TimeUnit.MILLISECONDS.sleep(1);

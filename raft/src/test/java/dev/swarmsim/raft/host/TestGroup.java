@@ -38,7 +38,7 @@ final class TestGroup implements AutoCloseable {
   }
 
   Configuration found(int size, LongFunction<Storage> storage) throws IOException {
-    return found(size, storage, RaftSettings.DEFAULT_SNAPSHOT_EVERY_ENTRIES);
+    return found(size, storage, RaftServerOptions.DEFAULT_SNAPSHOT_EVERY_ENTRIES);
   }
 
   Configuration found(int size, LongFunction<Storage> storage, int snapshotEvery)

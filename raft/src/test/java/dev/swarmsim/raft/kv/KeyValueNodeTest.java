@@ -15,7 +15,6 @@ import dev.swarmsim.raft.client.RaftClient;
 import dev.swarmsim.raft.client.RaftClientException;
 import dev.swarmsim.raft.host.LoopbackPorts;
 import dev.swarmsim.raft.host.RaftServerOptions;
-import dev.swarmsim.raft.host.RaftSettings;
 import dev.swarmsim.raft.host.Storage;
 import java.io.IOException;
 import java.time.Duration;
@@ -157,9 +156,10 @@ class KeyValueNodeTest {
     String text = "4=%s/%s".formatted(LoopbackPorts.freeAddress(), LoopbackPorts.freeAddress());
     Member newcomer = KeyValueMembers.member(text);
     var settings =
-        RaftSettings.joiner(newcomer, "kv", new Storage.Memory())
-            .withRaft(RealTime.fixedLeader(newcomer.id()));
-    nodes.put(newcomer.name(), KeyValueNode.start(settings.toOptions(), newcomer.name()));
+        RaftServerOptions.joiner(newcomer, "kv", new Storage.Memory())
+            .raft(RealTime.fixedLeader(newcomer.id()))
+            .build();
+    nodes.put(newcomer.name(), KeyValueNode.start(settings, newcomer.name()));
 
     client.removeMember(lostId.toString());
     client.addMember(text);
@@ -192,11 +192,10 @@ class KeyValueNodeTest {
     String taken = nodes.firstKey();
     var members = KeyValueMembers.parse(List.of("9=127.0.0.1:1/" + taken));
     var self = new Member(members.voters().getFirst().id(), LoopbackPorts.freeAddress(), taken);
-    var settings = RaftSettings.joiner(self, "kv", new Storage.Memory());
+    var settings = RaftServerOptions.joiner(self, "kv", new Storage.Memory()).build();
 
     var error =
-        assertThrows(
-            IllegalArgumentException.class, () -> KeyValueNode.start(settings.toOptions(), taken));
+        assertThrows(IllegalArgumentException.class, () -> KeyValueNode.start(settings, taken));
 
     assertTrue(error.getMessage().startsWith("cannot listen for clients on " + taken));
   }

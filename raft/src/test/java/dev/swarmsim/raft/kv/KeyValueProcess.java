@@ -3,7 +3,6 @@ package dev.swarmsim.raft.kv;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.host.RaftServerOptions;
-import dev.swarmsim.raft.host.RaftSettings;
 import dev.swarmsim.raft.host.Storage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,10 +22,12 @@ final class KeyValueProcess {
     var members = KeyValueMembers.parse(List.of(arguments).subList(2, arguments.length));
     var self = members.member(new MemberId(Long.parseLong(arguments[0]))).orElseThrow();
     var settings =
-        RaftSettings.founder(self.id(), "crash", members, new Storage.Files(Path.of(arguments[1])))
-            .withSnapshotEveryEntries(SNAPSHOT_EVERY)
-            .withRaft(RaftConfig.local().but().entriesForSlowFollowers(SNAPSHOT_EVERY / 5).build());
-    RaftServerOptions options = settings.toOptions();
+        RaftServerOptions.founder(
+                self.id(), "crash", members, new Storage.Files(Path.of(arguments[1])))
+            .snapshotEveryEntries(SNAPSHOT_EVERY)
+            .raft(RaftConfig.local().but().entriesForSlowFollowers(SNAPSHOT_EVERY / 5).build())
+            .build();
+    RaftServerOptions options = settings;
     // Only on request, because an earlier release runs this class too.
     if (Boolean.getBoolean(NO_REUSE)) {
       options = options.but().reuseSegments(false).build();

@@ -9,7 +9,7 @@ import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.host.RaftServer;
-import dev.swarmsim.raft.host.RaftSettings;
+import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.Storage;
 import dev.swarmsim.raft.kv.KeyValueMachine;
 import dev.swarmsim.raft.storage.CorruptLogException;
@@ -52,8 +52,9 @@ class DamageProperties {
     disk.put(OWNER, changed(recording.files().get(OWNER), random));
     var founders = Configuration.of(List.of(new Member(new MemberId(1), "127.0.0.1:1", "")));
     var settings =
-        RaftSettings.founder(
-            new MemberId(1), "swarmsim-raft-node", founders, new Storage.OnDisk(disk));
+        RaftServerOptions.founder(
+                new MemberId(1), "swarmsim-raft-node", founders, new Storage.OnDisk(disk))
+            .build();
 
     var error =
         assertThrows(

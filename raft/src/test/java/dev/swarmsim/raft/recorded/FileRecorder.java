@@ -10,7 +10,7 @@ import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Snapshot;
 import dev.swarmsim.raft.host.LoopbackPorts;
-import dev.swarmsim.raft.host.RaftSettings;
+import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.Storage;
 import dev.swarmsim.raft.kv.KeyValueClient;
 import dev.swarmsim.raft.kv.KeyValueMembers;
@@ -106,10 +106,11 @@ final class FileRecorder {
     for (Member member : founders.voters()) {
       var storage = new Storage.Files(directory.resolve("member-" + member.id()));
       var settings =
-          RaftSettings.founder(member.id(), "swarmsim-raft-node", founders, storage)
-              .withSnapshotEveryEntries(SNAPSHOT_EVERY_ENTRIES);
+          RaftServerOptions.founder(member.id(), "swarmsim-raft-node", founders, storage)
+              .snapshotEveryEntries(SNAPSHOT_EVERY_ENTRIES)
+              .build();
       var raft = settings.raft().but().entriesForSlowFollowers(0).build();
-      var _ = KeyValueNode.start(settings.withRaft(raft).toOptions(), member.name());
+      var _ = KeyValueNode.start(settings.but().raft(raft).build(), member.name());
     }
     List<String> clientAddresses = founders.voters().stream().map(Member::name).toList();
     try (var client = new KeyValueClient(clientAddresses, Duration.ofSeconds(30))) {

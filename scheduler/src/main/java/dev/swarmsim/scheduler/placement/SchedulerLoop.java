@@ -37,13 +37,6 @@ public final class SchedulerLoop implements ControlLoop {
   /** How long commits can delay a pass, in virtual nanoseconds. */
   public static final long MAX_LATENCY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /**
-   * Alias of {@link #MAX_LATENCY_NANOS}.
-   *
-   * @deprecated use {@link #MAX_LATENCY_NANOS}
-   */
-  @Deprecated public static final long MOST_LATENCY_NANOS = MAX_LATENCY_NANOS;
-
   private static final long NEVER = Long.MAX_VALUE;
 
   private final Transactor transactor;

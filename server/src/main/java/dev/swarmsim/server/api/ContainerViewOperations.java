@@ -3,11 +3,11 @@ package dev.swarmsim.server.api;
 import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.json.ProcessTable;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -116,7 +116,7 @@ final class ContainerViewOperations {
   }
 
   private static Map<String, Object> statsJson(
-      EngineCall call, SimStage stage, Container container) {
+      EngineCall call, WorldStage stage, Container container) {
     return StatsJson.of(
         container,
         call.node().daemon(stage).containers().stats(container),
@@ -131,12 +131,12 @@ final class ContainerViewOperations {
       this(call, id, outlet, new AtomicBoolean());
     }
 
-    void begin(SimStage stage) {
+    void begin(WorldStage stage) {
       outlet.onClose(() -> gone.set(true));
       send(stage);
     }
 
-    private void send(SimStage stage) {
+    private void send(WorldStage stage) {
       var engine = stage.engine(call.node().node());
       var container =
           engine.flatMap(

@@ -1,11 +1,11 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.dockerd.EventFilter;
 import dev.swarmsim.simulator.dockerd.Timestamps;
 import dev.swarmsim.simulator.engine.EngineEvent;
 import dev.swarmsim.simulator.json.EventJson;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -44,7 +44,7 @@ final class EventOperations {
               .ifPresent(stop -> outlet.onClose(() -> inWorld(later -> stop.run()))));
     }
 
-    private void inWorld(Consumer<SimStage> action) {
+    private void inWorld(Consumer<WorldStage> action) {
       Responses.ignore(
           node.world()
               .enter(stage -> {

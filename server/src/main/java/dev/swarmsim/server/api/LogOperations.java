@@ -3,11 +3,11 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskSpec;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.dockerd.LogFilter;
 import dev.swarmsim.simulator.dockerd.TaskBackend;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -70,7 +70,7 @@ final class LogOperations {
 
   /** Returns the containers of matching tasks whose logs the manager can reach. */
   private static List<LogStream.Source> sources(
-      EngineCall call, SimStage stage, Predicate<Task> selected) {
+      EngineCall call, WorldStage stage, Predicate<Task> selected) {
     Optional<Engine> manager = stage.engine(call.node().node());
     var sources = new TreeMap<Task, LogStream.Source>(TaskBackend.LOG_ORDER);
     for (String node : stage.names()) {

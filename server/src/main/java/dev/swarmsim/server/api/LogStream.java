@@ -1,7 +1,6 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.dockerd.LogAttributes;
 import dev.swarmsim.simulator.dockerd.LogFilter;
 import dev.swarmsim.simulator.dockerd.Timestamps;
@@ -11,6 +10,7 @@ import dev.swarmsim.simulator.engine.LogLine;
 import dev.swarmsim.simulator.image.Image;
 import dev.swarmsim.simulator.json.ContainerSettings;
 import dev.swarmsim.simulator.json.Rfc3339;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class LogStream {
   private static final long CONTAINER_POLL_NANOS = 50_000_000;
 
   private final EngineCall call;
-  private final Function<SimStage, List<Source>> sources;
+  private final Function<WorldStage, List<Source>> sources;
   private final Options options;
   private final TreeMap<String, Integer> read = new TreeMap<>();
   private final Format format;
@@ -61,7 +61,7 @@ final class LogStream {
       Predicate<String> streams,
       boolean follows,
       long pollNanos,
-      Predicate<SimStage> over) {}
+      Predicate<WorldStage> over) {}
 
   /** Which lines a request for logs selects, and what precedes them. */
   private record Format(LogFilter filter, boolean timestamps, boolean details) {
@@ -86,7 +86,7 @@ final class LogStream {
   }
 
   private LogStream(
-      EngineCall call, Function<SimStage, List<Source>> sources, Options options, Format format) {
+      EngineCall call, Function<WorldStage, List<Source>> sources, Options options, Format format) {
     this.call = call;
     this.sources = sources;
     this.options = options;
@@ -95,7 +95,7 @@ final class LogStream {
 
   /** Streams the logs of several containers; with {@code follow}, until the client disconnects. */
   static HttpResponse of(
-      EngineCall call, boolean terminal, Function<SimStage, List<Source>> sources) {
+      EngineCall call, boolean terminal, Function<WorldStage, List<Source>> sources) {
     boolean follows = call.request().flag("follow");
     var stream =
         new LogStream(
@@ -183,7 +183,7 @@ final class LogStream {
     return new Source(call.node().node(), container.id(), "");
   }
 
-  private static Optional<Container> now(SimStage stage, EngineCall call, Container container) {
+  private static Optional<Container> now(WorldStage stage, EngineCall call, Container container) {
     return stage
         .engine(call.node().node())
         .flatMap(engine ->
@@ -204,7 +204,7 @@ final class LogStream {
   }
 
   /** Sends new lines. Runs on the world's thread. */
-  private void poll(SimStage stage, HttpResponse.BodyWriter outlet) {
+  private void poll(WorldStage stage, HttpResponse.BodyWriter outlet) {
     boolean over = options.over().test(stage);
     for (Source source : sources.apply(stage)) {
       List<LogEntry> entries =

@@ -1,10 +1,10 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineLostException;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -24,7 +24,7 @@ record NodePort(LiveWorld world, String node) {
   }
 
   /** Waits while the Engine is paused: it accepts requests but responds only after it resumes. */
-  private CompletableFuture<Engine> whenAwake(SimStage stage) {
+  private CompletableFuture<Engine> whenAwake(WorldStage stage) {
     if (stage.engine(node).isPresent() || !stage.runs(node)) {
       return CompletableFuture.completedFuture(engine(stage));
     }
@@ -36,7 +36,7 @@ record NodePort(LiveWorld world, String node) {
    *
    * @throws EngineLostException if it is not running
    */
-  Engine engine(SimStage stage) {
+  Engine engine(WorldStage stage) {
     return stage.engine(node).orElseThrow(() -> new EngineLostException(node));
   }
 
@@ -47,11 +47,11 @@ record NodePort(LiveWorld world, String node) {
   }
 
   /** Returns the node's daemon, under the same conditions as {@link #engine}. */
-  Dockerd daemon(SimStage stage) {
+  Dockerd daemon(WorldStage stage) {
     return new Dockerd(engine(stage), new StageClock(stage));
   }
 
-  private record StageClock(SimStage stage) implements VirtualClock {
+  private record StageClock(WorldStage stage) implements VirtualClock {
     @Override
     public long nowNanos() {
       return stage.nowNanos();

@@ -2,11 +2,11 @@ package dev.swarmsim.server.classroom;
 
 import dev.swarmsim.server.lesson.LessonMoves;
 import dev.swarmsim.server.session.SessionHeader;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.OptionalInt;
 
 /** Finds the answer to a revealed question before any student's swarm has reached its result. */
@@ -18,15 +18,15 @@ final class AnswerKey {
    *
    * @return the option that came true; empty if that depends on an earlier choice
    */
-  static OptionalInt of(Question question, LessonScript lesson, SessionHeader header) {
+  static OptionalInt of(Question question, Lesson lesson, SessionHeader header) {
     if (lesson.steps().stream()
         .limit(question.step() - 1L)
         .anyMatch(step -> !step.choices().isEmpty())) {
       return OptionalInt.empty();
     }
-    SimStage stage =
+    WorldStage stage =
         Orchestrators.open(
-            lesson.scenario(), RunSettings.DEFAULT.withSeed(header.seed()), header.beginsNanos());
+            lesson.scenario(), RunOptions.DEFAULT.withSeed(header.seed()), header.beginsNanos());
     LessonPlay play =
         LessonPlay.alone(lesson, stage, lesson.scenario().seed(), LessonMoves.EXPERIMENTS);
     while (play.stepNumber() < question.step() || play.result().isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.classroom;
 
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -177,10 +177,7 @@ final class Classroom implements AutoCloseable {
     start = added;
     save();
     // Within the same lesson, a copy only brings everybody to the teacher's step.
-    if (!added
-        .lesson()
-        .map(LessonScript::source)
-        .equals(guesses.lesson().map(LessonScript::source))) {
+    if (!added.lesson().map(Lesson::source).equals(guesses.lesson().map(Lesson::source))) {
       guesses.begin(added.lesson());
     }
     seats.tailMap(TEACHER_SEAT + 1).values().forEach(seat -> seat.reset(added));

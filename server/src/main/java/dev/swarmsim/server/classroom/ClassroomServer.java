@@ -7,7 +7,7 @@ import dev.swarmsim.server.http.HttpListener;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -65,7 +65,7 @@ public final class ClassroomServer implements AutoCloseable {
   public static ClassroomServer open(
       int seats,
       List<StartingPoint> starts,
-      ScenarioParser reader,
+      ScenarioReader reader,
       ListenOptions options,
       ClassStore store)
       throws IOException, ClassStoreException {
@@ -76,7 +76,7 @@ public final class ClassroomServer implements AutoCloseable {
   ClassroomServer(
       int seats,
       List<StartingPoint> starts,
-      ScenarioParser reader,
+      ScenarioReader reader,
       ListenOptions options,
       ClassStore store,
       ResourceProbe probe,

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.classroom;
 
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -46,7 +46,7 @@ final class Guesses {
   /** The option that has not entered a seat's swarm yet, by seat and step. */
   private final Map<String, Integer> waiting = new TreeMap<>();
 
-  private Optional<LessonScript> lesson = Optional.empty();
+  private Optional<Lesson> lesson = Optional.empty();
   private int round = 1;
   private boolean holding;
 
@@ -86,7 +86,7 @@ final class Guesses {
    *
    * @return whether the lesson differs from that of the stored round
    */
-  synchronized boolean resume(Optional<LessonScript> current) {
+  synchronized boolean resume(Optional<Lesson> current) {
     lesson = current;
     boolean changed =
         store
@@ -101,7 +101,7 @@ final class Guesses {
   }
 
   /** Begins a round: the class guesses again, and earlier guesses stay in the results. */
-  synchronized void begin(Optional<LessonScript> next) {
+  synchronized void begin(Optional<Lesson> next) {
     lesson = next;
     round++;
     revealed = 0;
@@ -109,7 +109,7 @@ final class Guesses {
   }
 
   /** Returns the lesson that the teacher has set. */
-  synchronized Optional<LessonScript> lesson() {
+  synchronized Optional<Lesson> lesson() {
     return lesson;
   }
 
@@ -232,7 +232,7 @@ final class Guesses {
   synchronized JsonObject into(JsonObject json) {
     return json.put("holding", holding)
         .put("round", round)
-        .put("lesson", lesson.map(LessonScript::title).orElse(""))
+        .put("lesson", lesson.map(Lesson::title).orElse(""))
         .put("questions", current().stream().map(this::json).toList());
   }
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.classroom;
 
-import dev.swarmsim.simulator.lesson.ScriptStep;
+import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRemark;
 import dev.swarmsim.simulator.text.json.JsonObject;
@@ -40,7 +40,7 @@ record Question(
 
   /** Returns the question of the current step. */
   static Question of(LessonPlay play, int round) {
-    ScriptStep step = play.step();
+    LessonStep step = play.step();
     int chosen = play.chosen().orElse(-1);
     return new Question(
         round,
@@ -51,7 +51,7 @@ record Question(
         step.title(),
         LessonRemark.joined(play.texts().say()),
         play.texts().ask(),
-        step.options().stream().map(ScriptStep.Option::text).toList());
+        step.options().stream().map(LessonStep.Option::text).toList());
   }
 
   static Question of(ClassStore.Value value) {

@@ -4,8 +4,8 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.NodeView;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,7 @@ final class SeatOverview {
         .completeOnTimeout(status("none", "Busy"), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private static JsonObject summary(LiveWorld live, SimStage stage) {
+  private static JsonObject summary(LiveWorld live, WorldStage stage) {
     Quorum quorum = live.recorder().quorum();
     boolean reached = quorum.isReached();
     List<NodeView> nodes = stage.nodes();

@@ -17,11 +17,11 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.swarm.SeatQuota;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +65,7 @@ final class SeatSwarm {
   }
 
   /** Forms or restores the swarm on the calling thread and starts it. Requests wait for this. */
-  void build(ScenarioParser reader, String command, LongSupplier clock) {
+  void build(ScenarioReader reader, String command, LongSupplier clock) {
     try {
       if (stopReason.isEmpty()) {
         List<StoredSwarm.Past> past = stored.read();
@@ -107,7 +107,7 @@ final class SeatSwarm {
   }
 
   /** Returns the start that replays a stored branch. */
-  private StartingPoint restored(StoredSwarm.Past branch, ScenarioParser reader)
+  private StartingPoint restored(StoredSwarm.Past branch, ScenarioReader reader)
       throws ScenarioException {
     SessionFile file = branch.file();
     SessionHeader header = file.header().madeBy(start.header().build());
@@ -128,13 +128,13 @@ final class SeatSwarm {
         });
   }
 
-  private SessionWorld open(StartingPoint origin, ScenarioParser reader) {
+  private SessionWorld open(StartingPoint origin, ScenarioReader reader) {
     Optional<SessionJournal> journal = stored.begin(origin.header());
     SessionWorld world =
         SessionWorld.open(
             origin.header(),
             origin.scenario(),
-            journal.map(RunSettings.DEFAULT::watchedBy).orElse(RunSettings.DEFAULT),
+            journal.map(RunOptions.DEFAULT::watchedBy).orElse(RunOptions.DEFAULT),
             handlers(origin, reader),
             journal.isPresent() ? journal.get() : Journal.NONE,
             true,
@@ -147,7 +147,7 @@ final class SeatSwarm {
   }
 
   private BiFunction<LiveWorld, String, HttpHandler> handlers(
-      StartingPoint origin, ScenarioParser reader) {
+      StartingPoint origin, ScenarioReader reader) {
     return EngineServer.handlers(origin.scenario().cluster(), reader)
         .andThen(handler ->
             request -> {
@@ -175,7 +175,7 @@ final class SeatSwarm {
     world
         .cluster()
         .watchedBy(
-            new ClusterObserver() {
+            new Observer() {
               @Override
               public boolean onlyRecords() {
                 return true;

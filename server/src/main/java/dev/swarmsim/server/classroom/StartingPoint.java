@@ -3,7 +3,7 @@ package dev.swarmsim.server.classroom;
 import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public record StartingPoint(
     String title,
     SessionHeader header,
     ScenarioSpec scenario,
-    Optional<LessonScript> lesson,
+    Optional<Lesson> lesson,
     Consumer<SessionWorld> setup) {
   /**
    * @throws IllegalArgumentException if the swarm is too large or too fast for a seat
@@ -56,7 +56,7 @@ public record StartingPoint(
   }
 
   /** Returns the start of a lesson. */
-  public static StartingPoint of(LessonScript lesson, SessionHeader header) {
+  public static StartingPoint of(Lesson lesson, SessionHeader header) {
     return new StartingPoint(
         "lesson:" + lesson.name(),
         lesson.title(),

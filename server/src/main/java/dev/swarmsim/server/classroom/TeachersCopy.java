@@ -7,11 +7,11 @@ import dev.swarmsim.server.session.SessionCopy;
 import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,14 +35,14 @@ final class TeachersCopy {
         .enterAsync(stage ->
             SessionCopy.of(world)
                 .thenApply(copy -> {
-                  Optional<LessonScript> lesson = world.live().lesson().map(LessonPlay::lesson);
+                  Optional<Lesson> lesson = world.live().lesson().map(LessonPlay::lesson);
                   store(world, lesson, store);
                   return new StartingPoint(
                       ID, TITLE, world.header(), world.scenario(), lesson, copy::replayInto);
                 }));
   }
 
-  private static void store(SessionWorld world, Optional<LessonScript> lesson, ClassStore store) {
+  private static void store(SessionWorld world, Optional<Lesson> lesson, ClassStore store) {
     if (world.journal() instanceof SessionJournal journal) {
       StoredSwarm.markTime(world).join();
       Optional<ClassStore.Value> earlier = store.get(ID);
@@ -55,7 +55,7 @@ final class TeachersCopy {
             ID,
             new JsonObject()
                 .put("directory", name)
-                .put("lesson", lesson.map(LessonScript::source).orElse("")));
+                .put("lesson", lesson.map(Lesson::source).orElse("")));
         earlier.ifPresent(old -> store.delete(store.swarmDirectory(old.text("directory"))));
       } catch (IOException unwritable) {
         store.failed(unwritable);
@@ -64,7 +64,7 @@ final class TeachersCopy {
   }
 
   /** Returns the copy that was stored last, if there is one. */
-  static Optional<StartingPoint> stored(ClassStore store, ScenarioParser reader)
+  static Optional<StartingPoint> stored(ClassStore store, ScenarioReader reader)
       throws ClassStoreException {
     Optional<ClassStore.Value> value = store.get(ID);
     if (value.isEmpty()) {

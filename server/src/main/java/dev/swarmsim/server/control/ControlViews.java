@@ -8,12 +8,12 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.page.LiveState;
 import dev.swarmsim.server.page.PageFiles;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.repair.RepairPlan;
 import dev.swarmsim.simulator.repair.RepairStep;
 import dev.swarmsim.simulator.repair.RepairWay;
 import dev.swarmsim.simulator.report.DiagramReasons;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.Json;
@@ -131,7 +131,7 @@ final class ControlViews implements HttpHandler {
         .map(state -> json(state.json()));
   }
 
-  private HttpResponse render(SimStage stage, LiveState.Links links) {
+  private HttpResponse render(WorldStage stage, LiveState.Links links) {
     int cut = stage.view().machines().cut().size();
     if (links == LiveState.Links.ALL && cut > MAX_CUT_LINKS) {
       return text(
@@ -156,7 +156,7 @@ final class ControlViews implements HttpHandler {
     return HttpResponse.json(200, json);
   }
 
-  private static HttpResponse repair(SimStage stage) {
+  private static HttpResponse repair(WorldStage stage) {
     Optional<String> refusal = stage.commands().terminal().rules().refusalToExplain();
     if (refusal.isPresent()) {
       return text(409, refusal.get());
@@ -184,7 +184,7 @@ final class ControlViews implements HttpHandler {
     return new JsonObject().put("notes", way.notes()).put("steps", steps).build();
   }
 
-  private static HttpResponse explain(SimStage stage, String what) {
+  private static HttpResponse explain(WorldStage stage, String what) {
     Optional<String> refusal = stage.commands().terminal().rules().refusalToExplain();
     if (refusal.isPresent()) {
       return text(409, refusal.get());
@@ -196,7 +196,7 @@ final class ControlViews implements HttpHandler {
     }
   }
 
-  private HttpResponse reasons(SimStage stage, String subject) {
+  private HttpResponse reasons(WorldStage stage, String subject) {
     Optional<String> refusal = stage.commands().terminal().rules().refusalToExplain();
     if (refusal.isPresent()) {
       return text(409, refusal.get());
@@ -205,7 +205,7 @@ final class ControlViews implements HttpHandler {
     return text(200, "ok");
   }
 
-  private HttpResponse metrics(SimStage stage) {
+  private HttpResponse metrics(WorldStage stage) {
     return new HttpResponse.Complete(
         200, Exposition.CONTENT_TYPE, Map.of(), Metrics.of(world, stage));
   }

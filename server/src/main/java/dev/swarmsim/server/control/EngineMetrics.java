@@ -3,10 +3,10 @@ package dev.swarmsim.server.control;
 import static dev.swarmsim.simulator.cluster.metrics.Exposition.label;
 
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineInfo;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -14,12 +14,12 @@ import java.util.TreeMap;
 final class EngineMetrics {
   private static final double NANO_CPUS = 1e9;
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Exposition out;
   private final SortedMap<String, Engine> engines = new TreeMap<>();
   private final SortedMap<String, EngineInfo> infos = new TreeMap<>();
 
-  EngineMetrics(SimStage stage, Exposition out) {
+  EngineMetrics(WorldStage stage, Exposition out) {
     this.stage = stage;
     this.out = out;
   }

@@ -7,13 +7,13 @@ import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.page.DiagramFeed;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.page.CoursePage;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +32,12 @@ public final class LessonPickerRoutes implements HttpHandler {
 
   private final Branches branches;
   private final boolean takesFiles;
-  private final ScenarioParser parser = Orchestrators.parser();
+  private final ScenarioReader parser = ScenarioRunner.reader();
 
   /** The shipped lessons, read once for all sessions of a class. */
   private static final class Shipped {
 
-    static final List<LessonScript> LESSONS = LessonLibrary.scripts(Orchestrators.parser());
+    static final List<Lesson> LESSONS = LessonLibrary.scripts(ScenarioRunner.reader());
 
     private Shipped() {}
   }
@@ -75,7 +75,7 @@ public final class LessonPickerRoutes implements HttpHandler {
     };
   }
 
-  private Optional<LessonScript> lesson(HttpRequest request) {
+  private Optional<Lesson> lesson(HttpRequest request) {
     try {
       return takesFiles && !request.body().isEmpty()
           ? Optional.of(LessonReader.read("the lesson", request.body(), parser))
@@ -97,7 +97,7 @@ public final class LessonPickerRoutes implements HttpHandler {
             .toList();
   }
 
-  private synchronized HttpResponse start(LessonScript lesson, Optional<String> moves) {
+  private synchronized HttpResponse start(Lesson lesson, Optional<String> moves) {
 
     branches.all().stream()
         .filter(branch -> Course.names().contains(branch.label()))

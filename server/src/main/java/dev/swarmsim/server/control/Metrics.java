@@ -6,9 +6,9 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.simulator.cluster.meter.Visitors;
 import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.NodeView;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.SortedMap;
@@ -26,15 +26,15 @@ final class Metrics {
 
   private final Exposition out = new Exposition();
   private final LiveWorld world;
-  private final SimStage stage;
+  private final WorldStage stage;
 
-  private Metrics(LiveWorld world, SimStage stage) {
+  private Metrics(LiveWorld world, WorldStage stage) {
     this.world = world;
     this.stage = stage;
   }
 
   /** Renders the current metrics. Runs on the world's thread. */
-  static String of(LiveWorld world, SimStage stage) {
+  static String of(LiveWorld world, WorldStage stage) {
     var metrics = new Metrics(world, stage);
     metrics.time();
     metrics.checks();

@@ -8,12 +8,12 @@ import dev.swarmsim.server.saved.SessionScenario;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class ScenarioRoute implements HttpHandler {
   private static final String LABEL = "Scenario ";
 
   private final Branches branches;
-  private final ScenarioParser parser = Orchestrators.parser();
+  private final ScenarioReader parser = ScenarioRunner.reader();
 
   /** Whether the session's clusters have the time to boot before their clocks start. */
   private final boolean startsAfterBoot;

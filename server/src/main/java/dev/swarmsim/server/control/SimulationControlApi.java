@@ -10,19 +10,19 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.CommandResponse;
 import dev.swarmsim.simulator.cluster.EngineClient;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonStages;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.report.DiagramRecorder;
-import dev.swarmsim.simulator.run.Stage.Printed;
+import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.WorldStage.Printed;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
 import java.net.URLEncoder;
@@ -78,11 +78,11 @@ public final class SimulationControlApi implements HttpHandler {
 
   private final LiveWorld world;
   private final ClusterLayout cluster;
-  private final ScenarioParser reader;
+  private final ScenarioReader reader;
   private int steps;
 
   /** Creates the API for a world and the plan that it was built from. */
-  public SimulationControlApi(LiveWorld world, ClusterLayout cluster, ScenarioParser reader) {
+  public SimulationControlApi(LiveWorld world, ClusterLayout cluster, ScenarioReader reader) {
     this.world = world;
     this.cluster = cluster;
     this.reader = reader;
@@ -227,7 +227,7 @@ public final class SimulationControlApi implements HttpHandler {
       Optional<LessonStages> both =
           world.lesson().map(LessonPlay::stages).filter(stages -> stages.swarm().isPresent());
       if (both.isPresent()) {
-        SimStage swarm = both.get().swarm().orElseThrow();
+        WorldStage swarm = both.get().swarm().orElseThrow();
         String manager = swarm.nodeName(node);
         return run(
             both.get().swarmDrawing().orElseThrow(),
@@ -287,14 +287,14 @@ public final class SimulationControlApi implements HttpHandler {
   }
 
   /** Returns the machine for a command that names none. */
-  public static String firstServer(SimStage stage) {
+  public static String firstServer(WorldStage stage) {
     return stage.names().stream()
         .filter(stage.cluster()::acceptsCommands)
         .findFirst()
         .orElse(stage.names().getFirst());
   }
 
-  static String node(HttpRequest request, SimStage stage, String usual) {
+  static String node(HttpRequest request, WorldStage stage, String usual) {
     String node = request.parameter("on").orElse(usual);
     if (!stage.names().contains(node)) {
       throw new IllegalArgumentException(

@@ -4,7 +4,6 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.LineOutcome;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.ClusterTerminal;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.container.shell.ShellLine;
@@ -13,6 +12,7 @@ import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonStages;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayDeque;
@@ -45,7 +45,7 @@ public final class TerminalRoutes {
   }
 
   /** Starts a line, and responds when it has ended. Call it on the world's thread. */
-  CompletableFuture<HttpResponse> run(SimStage own, String node, HttpRequest request) {
+  CompletableFuture<HttpResponse> run(WorldStage own, String node, HttpRequest request) {
     String text = request.body();
     if (ClusterTerminal.isIncomplete(text)) {
       String error = "swarmsim: " + ClusterTerminal.problem(text).orElseThrow() + "\n";
@@ -54,7 +54,7 @@ public final class TerminalRoutes {
     }
     // In a lesson about both orchestrators, docker means the swarm.
     Optional<LessonStages> both = bothStages().filter(stages -> text.strip().startsWith("docker "));
-    SimStage stage = both.flatMap(LessonStages::swarm).orElse(own);
+    WorldStage stage = both.flatMap(LessonStages::swarm).orElse(own);
     DiagramRecorder recorder = both.flatMap(LessonStages::swarmDrawing).orElse(world.recorder());
     var observer = new Observer(recorder, request.flag(LineOutcome.PARAMETER));
     TerminalLine line =
@@ -157,7 +157,7 @@ public final class TerminalRoutes {
                 .orElseGet(JsonObject::new)));
   }
 
-  private static JsonObject names(SimStage stage, HttpRequest request) {
+  private static JsonObject names(WorldStage stage, HttpRequest request) {
     String node =
         SimulationControlApi.node(request, stage, SimulationControlApi.firstServer(stage));
     ClusterTerminal.Names names = stage.commands().terminal().names(stage.nodeName(node));

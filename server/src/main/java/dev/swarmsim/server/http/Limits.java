@@ -23,24 +23,4 @@ public record Limits(
   /** 8 MiB body, 64 KiB headers, 16 KiB request line, 4 MiB buffer, 60 s, 4,096 connections. */
   public static final Limits DEFAULT =
       new Limits(8 << 20, 64 << 10, 16 << 10, 4 << 20, Duration.ofSeconds(60), 4_096);
-
-  /**
-   * The former name of {@link #bufferBytes}.
-   *
-   * @deprecated use {@link #bufferBytes}
-   */
-  @Deprecated
-  public int waitingBytes() {
-    return bufferBytes;
-  }
-
-  /**
-   * The former name of {@link #timeout}.
-   *
-   * @deprecated use {@link #timeout}
-   */
-  @Deprecated
-  public Duration headPatience() {
-    return timeout;
-  }
 }

@@ -7,8 +7,8 @@ import dev.swarmsim.server.observed.Replacements;
 import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.stored.Checksum;
 import dev.swarmsim.simulator.stored.ReplacedFile;
@@ -90,8 +90,8 @@ final class JournalRewrite {
           ServedWorld.open(
               past.header(),
               scenario,
-              RunSettings.DEFAULT,
-              Orchestrators.parser(),
+              RunOptions.DEFAULT,
+              ScenarioRunner.reader(),
               journal,
               /* drawn= */ true);
       try {

@@ -14,7 +14,7 @@ import dev.swarmsim.server.observed.YamlValues;
 import dev.swarmsim.server.saved.SecretFreeScenario;
 import dev.swarmsim.server.session.RegistryCredentials;
 import dev.swarmsim.server.session.SessionHeader;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
@@ -71,7 +71,7 @@ final class JournalSecrets {
   /** Returns the scenario of a session that this process has served. */
   static ScenarioSpec parse(SessionHeader header) {
     try {
-      return Orchestrators.parser().ofChoicesMade().read("session", header.scenario());
+      return ScenarioRunner.reader().ofChoicesMade().read("session", header.scenario());
     } catch (ScenarioException invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }

@@ -14,10 +14,10 @@ import dev.swarmsim.server.session.SessionLine;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.session.StoredJournal;
 import dev.swarmsim.server.session.TracePosition;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.record.Track;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Checksum;
@@ -270,7 +270,7 @@ public final class SessionJournal implements StoredJournal {
   }
 
   @Override
-  public synchronized long called(SimStage stage, String endpoint, HttpRequest request) {
+  public synchronized long called(WorldStage stage, String endpoint, HttpRequest request) {
     if (!stopped.isEmpty()) {
       return 0;
     }
@@ -302,7 +302,7 @@ public final class SessionJournal implements StoredJournal {
   }
 
   @Override
-  public void responded(long number, SimStage stage, HttpResponse response) {
+  public void responded(long number, WorldStage stage, HttpResponse response) {
     var line = new JsonObject().put("answer", number).put("at", stage.nowNanos());
     Optional<LineOutcome> outcome = LineOutcome.of(response);
     if (outcome.filter(known -> known != LineOutcome.FAULT).isPresent()) {
@@ -320,12 +320,12 @@ public final class SessionJournal implements StoredJournal {
   }
 
   @Override
-  public void opened(long number, SimStage stage) {
+  public void opened(long number, WorldStage stage) {
     put(TracePosition.of(stage).into(new JsonObject().put("opened", number)), stage);
   }
 
   @Override
-  public void sent(long number, SimStage stage, Optional<String> text) {
+  public void sent(long number, WorldStage stage, Optional<String> text) {
     var line = TracePosition.of(stage).into(new JsonObject().put("sent", number));
     text.ifPresent(
         known -> line.put("text", secrets.map(hidden -> hidden.input(known)).orElse(known)));
@@ -333,13 +333,13 @@ public final class SessionJournal implements StoredJournal {
   }
 
   @Override
-  public void ended(long number, SimStage stage, ResponseDigest streamed) {
+  public void ended(long number, WorldStage stage, ResponseDigest streamed) {
     var line = new JsonObject().put("ended", number).put("at", stage.nowNanos());
     put(streamed.into(line), stage);
   }
 
   @Override
-  public void disconnected(long number, SimStage stage, Optional<ResponseDigest> streamed) {
+  public void disconnected(long number, WorldStage stage, Optional<ResponseDigest> streamed) {
     var line = TracePosition.of(stage).into(new JsonObject().put("gone", number));
     streamed.ifPresent(digest -> digest.into(line));
     put(line, stage);
@@ -357,7 +357,7 @@ public final class SessionJournal implements StoredJournal {
 
   /** Records a clean shutdown and stops recording. */
   @Override
-  public void end(SimStage stage) {
+  public void end(WorldStage stage) {
     put(TracePosition.of(stage).into(new JsonObject().put("closed", true)).build());
     stop("the session has ended");
   }
@@ -376,18 +376,18 @@ public final class SessionJournal implements StoredJournal {
   }
 
   /** Records the error that stopped the world and stops recording. */
-  public void failed(SimStage stage, Throwable failure) {
+  public void failed(WorldStage stage, Throwable failure) {
     failed(stage, String.valueOf(failure.getMessage()));
   }
 
-  private void failed(SimStage stage, String message) {
+  private void failed(WorldStage stage, String message) {
     String shown = secrets().map(found -> found.forProse().in(message)).orElse(message);
     put(TracePosition.of(stage).into(new JsonObject().put("failed", shown)).build());
     stop("the simulation has failed");
   }
 
   /** Ends the recording as another one has ended. */
-  void endLike(SessionFile other, SimStage stage) {
+  void endLike(SessionFile other, WorldStage stage) {
     switch (other.lines().isEmpty() ? null : other.lines().getLast()) {
       case SessionLine.Closed _ -> end(stage);
       case SessionLine.Failed failed -> failed(stage, failed.text());
@@ -396,12 +396,12 @@ public final class SessionJournal implements StoredJournal {
     }
   }
 
-  private void full(SimStage stage) {
+  private void full(WorldStage stage) {
     put(TracePosition.of(stage).into(new JsonObject().put("full", true)).build());
     stop("the journal reached its limit of %d MiB".formatted(maxBytes >> 20));
   }
 
-  private void put(JsonObject line, SimStage stage) {
+  private void put(JsonObject line, WorldStage stage) {
     put(line.build());
     if (bytes > maxBytes && stopped.isEmpty()) {
       full(stage);

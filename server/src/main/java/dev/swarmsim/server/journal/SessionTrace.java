@@ -1,9 +1,9 @@
 package dev.swarmsim.server.journal;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.record.TraceRecord;
 import dev.swarmsim.simulator.record.TraceText;
 import dev.swarmsim.simulator.record.Track;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
 import java.io.BufferedWriter;
@@ -20,7 +20,7 @@ import java.nio.file.StandardCopyOption;
  * <p>A killed process loses the last 100 ms of virtual time. A write error or the size limit
  * silently ends the file, which is only needed to name the event at which a replay diverges.
  */
-public final class SessionTrace implements ClusterObserver, Closeable {
+public final class SessionTrace implements Observer, Closeable {
   private static final long FLUSHED_EVERY_NANOS = 100_000_000;
 
   private final BufferedWriter out;

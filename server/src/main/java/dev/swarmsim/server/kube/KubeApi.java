@@ -17,11 +17,11 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.net.PacketFilters;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.TextException;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class KubeApi implements HttpHandler {
   }
 
   /** Returns whether a node's API server runs. */
-  public static boolean runs(SimStage stage, String node) {
+  public static boolean runs(WorldStage stage, String node) {
     return stage.cluster().acceptsCommands(node);
   }
 

@@ -12,9 +12,9 @@ import dev.swarmsim.server.observed.ApiObserver;
 import dev.swarmsim.server.observed.EffectLog;
 import dev.swarmsim.server.observed.ObjectName;
 import dev.swarmsim.server.observed.ObservedObject;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ public final class KubeApiObserver implements ApiObserver {
   private List<Tree> lastStored = List.of();
   private List<ObservedObject> lastObserved = List.of();
 
-  public KubeApiObserver(SimStage stage) {
+  public KubeApiObserver(WorldStage stage) {
     KubeSoftware cluster = KubeCluster.of(stage.cluster()).software();
     this.cache = cluster.objects();
     this.listener = new KubeEffects(cache, effects);

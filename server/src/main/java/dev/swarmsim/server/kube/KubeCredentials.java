@@ -10,8 +10,8 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +76,7 @@ public record KubeCredentials(HttpHandler next) implements HttpHandler {
    * @param account {@code NAME}, {@code NAMESPACE/NAME} or {@code
    *     system:serviceaccount:NAMESPACE:NAME}
    */
-  public static Optional<UnaryOperator<HttpRequest>> ofAccount(SimStage stage, String account) {
+  public static Optional<UnaryOperator<HttpRequest>> ofAccount(WorldStage stage, String account) {
     String name = account.replaceFirst("^system:serviceaccount:", "").replace(':', '/');
     ObjectCache objects = KubeCluster.of(stage.cluster()).software().objects();
     return objects

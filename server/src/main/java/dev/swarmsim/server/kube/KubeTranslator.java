@@ -12,9 +12,9 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.security.PodSecurity;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class KubeTranslator {
 
   private static final Pattern WORD = Pattern.compile("[a-z0-9][a-z0-9.-]*");
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final boolean firstFormat;
   private final GeneratedNames names = new GeneratedNames(this::objects);
 
@@ -58,7 +58,7 @@ public final class KubeTranslator {
    *
    * @param firstFormat whether the session is from before there were the rare kinds
    */
-  public KubeTranslator(SimStage stage, boolean firstFormat) {
+  public KubeTranslator(WorldStage stage, boolean firstFormat) {
     this.firstFormat = firstFormat;
     this.stage = stage;
   }

@@ -9,10 +9,10 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.observed.ClientCommand;
 import dev.swarmsim.server.observed.ClientCommands;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public final class KubectlCommands implements ClientCommands {
   /**
    * @param mask empty to keep private values
    */
-  public KubectlCommands(SimStage stage, Optional<ValueMask> mask) {
+  public KubectlCommands(WorldStage stage, Optional<ValueMask> mask) {
     this.mask = mask;
     this.cluster = KubeCluster.of(stage.cluster()).software();
   }

@@ -3,10 +3,10 @@ package dev.swarmsim.server.kube;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.disk.DiskFaultState;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +31,7 @@ public final class ReplayDisks {
   /** Limits the wait for a member that is connected but cannot store, or loses most packets. */
   private static final long MAX_COPY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final HttpHandler endpoint;
   private boolean hasNewWrites;
 
@@ -40,24 +40,24 @@ public final class ReplayDisks {
    *
    * @param endpoint the {@link #handler}, wrapped so that the journal records its requests
    */
-  public ReplayDisks(SimStage stage, HttpHandler endpoint) {
+  public ReplayDisks(WorldStage stage, HttpHandler endpoint) {
     this.stage = stage;
     this.endpoint = endpoint;
   }
 
   /** Returns the handler of the {@link #ENDPOINT}. */
-  public static HttpHandler handler(SimStage stage) {
+  public static HttpHandler handler(WorldStage stage) {
     return request -> {
       disks(stage).forEach(disk -> disk.suspendDelays(request.path().equals("/normal")));
       return CompletableFuture.completedFuture(HttpResponse.empty(204));
     };
   }
 
-  private static KubeSoftware cluster(SimStage stage) {
+  private static KubeSoftware cluster(WorldStage stage) {
     return KubeCluster.of(stage.cluster()).software();
   }
 
-  private static List<DiskFaultState> disks(SimStage stage) {
+  private static List<DiskFaultState> disks(WorldStage stage) {
     KubeSoftware cluster = cluster(stage);
     return cluster.etcdMachines().stream()
         .map(name -> cluster.infrastructure().machine(name).disk().faults())

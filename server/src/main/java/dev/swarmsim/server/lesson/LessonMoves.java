@@ -4,13 +4,13 @@ import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,9 +23,9 @@ public final class LessonMoves implements HttpHandler {
   public static final ExperimentCache EXPERIMENTS = new ExperimentCache();
 
   private final LiveWorld world;
-  private final ScenarioParser reader;
+  private final ScenarioReader reader;
 
-  public LessonMoves(LiveWorld world, ScenarioParser reader) {
+  public LessonMoves(LiveWorld world, ScenarioReader reader) {
     this.world = world;
     this.reader = reader;
   }
@@ -41,9 +41,9 @@ public final class LessonMoves implements HttpHandler {
                 .orElseGet(() -> HttpResponse.text(409, "this swarm has no lesson\n")));
   }
 
-  private HttpResponse begin(SimStage stage, String source) {
+  private HttpResponse begin(WorldStage stage, String source) {
     try {
-      LessonScript lesson = LessonReader.read("the lesson", source, reader);
+      Lesson lesson = LessonReader.read("the lesson", source, reader);
       world.attach(
           new LessonPlay(
               lesson, stage, lesson.scenario().seed(), EXPERIMENTS, world::latestRequest));

@@ -6,8 +6,8 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.page.DiagramFeed;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonAction;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.page.LessonJson;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.Rewind;
@@ -43,7 +43,7 @@ public final class LessonSessions {
    *
    * @param world a new session of the lesson's scenario, started or not
    */
-  public static void begin(SessionWorld world, LessonScript lesson) {
+  public static void begin(SessionWorld world, Lesson lesson) {
     post(world, BEGIN, Map.of(), lesson.source());
     advanceWhile(world.live(), play -> play.stepNumber() == 0).join();
   }
@@ -56,7 +56,7 @@ public final class LessonSessions {
    * @param moves as in {@code choose:0,guess:2,do,next}
    * @throws IllegalArgumentException if a move does not fit the lesson
    */
-  public static void resume(SessionWorld world, LessonScript lesson, String moves) {
+  public static void resume(SessionWorld world, Lesson lesson, String moves) {
     post(world, BEGIN, Map.of(), lesson.source());
     LessonPlay play = world.live().lesson().orElseThrow();
     play.settle();

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.live;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayDeque;
@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The last 200 log lines of a live world, numbered. Confined to the world's thread. */
-public final class LiveLog implements ClusterObserver {
+public final class LiveLog implements Observer {
   private static final int MAX_LINES = 200;
 
   private record Numbered(long number, RunLogLine line) {}

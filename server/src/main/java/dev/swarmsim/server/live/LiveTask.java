@@ -2,11 +2,11 @@ package dev.swarmsim.server.live;
 
 import dev.swarmsim.simulator.cluster.evaluator.Scorecard;
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.cluster.steps.StepVerdict;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Goal;
@@ -23,14 +23,14 @@ import java.util.Optional;
  * expectations. Confined to the world's thread.
  */
 public final class LiveTask {
-  private final SimStage stage;
+  private final WorldStage stage;
   private final ScenarioSpec scenario;
   private final Ledger expectations = new Ledger();
   private final Optional<ExercisePlay> exercise;
   private Optional<ExpectationWatch> watch = Optional.empty();
 
   /** Schedules the steps of a stage. An exercise runs to its start here. */
-  LiveTask(SimStage stage) {
+  LiveTask(WorldStage stage) {
     this.stage = stage;
     this.scenario = stage.scenario();
     stage.scheduleScenario();

@@ -1,9 +1,9 @@
 package dev.swarmsim.server.live;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.compare.KubernetesComparison;
 import dev.swarmsim.simulator.compare.SwarmInput;
 import dev.swarmsim.simulator.compare.Twin;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +48,7 @@ public final class LiveTwin {
 
   /** Returns the comparison, once the twin has reached the swarm's present time. */
   public CompletableFuture<KubernetesComparison> comparison() {
-    return world.enter(SimStage::nowNanos).thenCompose(this::comparisonAt);
+    return world.enter(WorldStage::nowNanos).thenCompose(this::comparisonAt);
   }
 
   private CompletableFuture<KubernetesComparison> comparisonAt(long nanos) {

@@ -1,11 +1,11 @@
 package dev.swarmsim.server.live;
 
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.StepSequence;
 import dev.swarmsim.simulator.compare.SwarmInput;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -39,7 +39,7 @@ public final class LiveWorld implements AutoCloseable {
   /** Maximum virtual time that {@link #skipToChange} advances. */
   private static final long MAX_QUIET_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final WorldHost host;
   private final Pacer pacer;
   private final WorldLoop loop;
@@ -59,7 +59,7 @@ public final class LiveWorld implements AutoCloseable {
    * @param drawn whether it has a {@link #recorder}, which a page, a typed command and the metrics
    *     need
    */
-  public LiveWorld(SimStage stage, double speed, boolean drawn, WorldHost host) {
+  public LiveWorld(WorldStage stage, double speed, boolean drawn, WorldHost host) {
     this.host = host;
     this.stage = stage;
     this.pacer = new Pacer(stage::nowNanos, speed);
@@ -321,12 +321,12 @@ public final class LiveWorld implements AutoCloseable {
    *
    * @return the task's result; fails with its exception, or with the error that stopped the world
    */
-  public <T> CompletableFuture<T> enter(Function<SimStage, T> task) {
+  public <T> CompletableFuture<T> enter(Function<WorldStage, T> task) {
     return enterAsync(any -> CompletableFuture.completedFuture(task.apply(any)));
   }
 
   /** Runs a task that takes virtual time. The result completes on the world's thread. */
-  public <T> CompletableFuture<T> enterAsync(Function<SimStage, CompletableFuture<T>> task) {
+  public <T> CompletableFuture<T> enterAsync(Function<WorldStage, CompletableFuture<T>> task) {
     return loop.submit(task);
   }
 
@@ -334,7 +334,7 @@ public final class LiveWorld implements AutoCloseable {
    * Sets a callback that runs on the world's thread whenever the world may have changed. An
    * exception in it stops the world.
    */
-  public void watch(Consumer<SimStage> callback) {
+  public void watch(Consumer<WorldStage> callback) {
     loop.watch(callback);
   }
 

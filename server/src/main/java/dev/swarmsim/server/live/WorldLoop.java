@@ -1,6 +1,6 @@
 package dev.swarmsim.server.live;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -32,7 +32,7 @@ final class WorldLoop {
   /** Work of a client for which time passes in lockstep, up to a virtual time. */
   private record Demand(BooleanSupplier satisfied, long untilNanos) {}
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Pacer pacer;
   private final WorldHost host;
   private final WorldHost.Driver driver;
@@ -44,9 +44,9 @@ final class WorldLoop {
   private volatile boolean lockstep;
   private volatile boolean closed;
   private volatile Throwable failure;
-  private volatile Consumer<SimStage> watcher = stage -> {};
+  private volatile Consumer<WorldStage> watcher = stage -> {};
 
-  WorldLoop(SimStage stage, Pacer pacer, WorldHost host) {
+  WorldLoop(WorldStage stage, Pacer pacer, WorldHost host) {
     this.stage = stage;
     this.pacer = pacer;
     this.host = host;
@@ -68,7 +68,7 @@ final class WorldLoop {
   }
 
   /** Sets the callback that runs whenever the world may have changed. */
-  void watch(Consumer<SimStage> callback) {
+  void watch(Consumer<WorldStage> callback) {
     watcher = callback;
   }
 
@@ -86,7 +86,7 @@ final class WorldLoop {
   }
 
   /** Runs a task in the world's next turn; immediately, if the caller owns the world. */
-  <T> CompletableFuture<T> submit(Function<SimStage, CompletableFuture<T>> task) {
+  <T> CompletableFuture<T> submit(Function<WorldStage, CompletableFuture<T>> task) {
     if (driver.isOwner()) {
       return execute(task);
     }
@@ -112,7 +112,7 @@ final class WorldLoop {
     return future;
   }
 
-  private <T> CompletableFuture<T> execute(Function<SimStage, CompletableFuture<T>> task) {
+  private <T> CompletableFuture<T> execute(Function<WorldStage, CompletableFuture<T>> task) {
     if (failure != null) {
       return CompletableFuture.failedFuture(failure);
     }

@@ -1,9 +1,9 @@
 package dev.swarmsim.server.observed;
 
 import dev.swarmsim.server.observed.SecretDocument.SecretScope;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.text.SecretRules;
@@ -174,10 +174,10 @@ public final class RecordingSecrets {
   }
 
   /** Finds the secrets that only a run shows: those that a script passes on, and those in files. */
-  public void watch(SimStage stage) {
+  public void watch(WorldStage stage) {
     var running = new ArrayList<String>();
     stage.watchedBy(
-        new ClusterObserver() {
+        new Observer() {
           @Override
           public Consumer<CommandClient.Result> commandBegan(
               String program, String node, String line) {

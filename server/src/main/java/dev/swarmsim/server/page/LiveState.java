@@ -5,12 +5,12 @@ import dev.swarmsim.simulator.cluster.NodeInspector;
 import dev.swarmsim.simulator.cluster.StoredState;
 import dev.swarmsim.simulator.cluster.quorum.Quorum;
 import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.inspect.RaftPage;
 import dev.swarmsim.simulator.json.Rfc3339;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.CutLink;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class LiveState {
   private static final int MAX_NODES = 200;
 
   private final LiveWorld world;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final WorldChange machines;
   private final SortedMap<String, RaftPage> members = new TreeMap<>();
 
@@ -39,7 +39,7 @@ public final class LiveState {
     OF_MANAGERS
   }
 
-  private LiveState(LiveWorld world, SimStage stage) {
+  private LiveState(LiveWorld world, WorldStage stage) {
     this.world = world;
     this.stage = stage;
     this.machines = stage.view().machines();
@@ -57,7 +57,7 @@ public final class LiveState {
    * @param links which of the cut links it lists
    */
   public static String json(
-      LiveWorld world, SimStage stage, String recording, String command, Links links) {
+      LiveWorld world, WorldStage stage, String recording, String command, Links links) {
     return Json.compact(
         new LiveState(world, stage).state(recording, links).put("command", command).build());
   }

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,7 +44,7 @@ final class OpenedParts {
       ScenarioSpec saved,
       ScenarioSpec opened,
       StageHistory history,
-      ScenarioParser parser,
+      ScenarioReader parser,
       List<String> notes) {
     var parts = new OpenedParts(saved, opened, history);
     for (int i = 0; i < opened.steps().size(); i++) {
@@ -92,7 +92,9 @@ final class OpenedParts {
                 action.get(),
                 saved.forNanos(),
                 written.line(),
-                written.mayFail()));
+                written.mayFail(),
+                Optional.empty(),
+                written.mayBeUntested() && written.when().isEmpty()));
         return;
       }
     }
@@ -106,7 +108,9 @@ final class OpenedParts {
               run.action(),
               run.forNanos(),
               written.line(),
-              written.mayFail()));
+              written.mayFail(),
+              Optional.empty(),
+              written.mayBeUntested() && written.when().isEmpty()));
     }
   }
 
@@ -137,7 +141,7 @@ final class OpenedParts {
             .files(new ScenarioFiles(files, Optional.empty()))
             .workload(opened.workload())
             .liveness(opened.liveness())
-            .provisos(opened.provisos())
+            .end(opened.end())
             .verdict(opened.verdict());
     if (!opened.expect().equals(Expectations.none())
         || hasLaterSteps

@@ -1,9 +1,9 @@
 package dev.swarmsim.server.saved;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Durations;
@@ -49,8 +49,8 @@ public record PlayedScenario(ScenarioSpec scenario, long beginsNanos, List<Strin
   }
 
   private static long bootLeadNanos(ScenarioSpec scenario) {
-    return SimStage.forRun(
-            Orchestrators.plugin(scenario.orchestrator()), scenario, RunSettings.DEFAULT)
+    return WorldStage.forRun(
+            Orchestrators.plugin(scenario.orchestrator()), scenario, RunOptions.DEFAULT)
         .cluster()
         .bootLeadNanos();
   }

@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class RepeatedValues {
   }
 
   /** Finds the repeated values, and runs the scenario to test which of them can be hidden. */
-  void choose(ScenarioSpec scenario, StageHistory session, ScenarioParser parser) {
+  void choose(ScenarioSpec scenario, StageHistory session, ScenarioReader parser) {
     var texts = new StringJoiner("\n");
     rewrite(
         scenario,
@@ -64,7 +64,7 @@ final class RepeatedValues {
   }
 
   private static boolean isNoWorse(
-      ScenarioSpec changed, ScenarioTrial before, StageHistory session, ScenarioParser parser) {
+      ScenarioSpec changed, ScenarioTrial before, StageHistory session, ScenarioReader parser) {
     try {
       return new ScenarioTrial(changed, session, parser).failures() <= before.failures();
     } catch (IllegalArgumentException invalid) {
@@ -114,7 +114,7 @@ final class RepeatedValues {
         words.set(i, change.apply(words.get(i)));
       }
     }
-    return new Action.OtherClient(
+    return new Action.Command(
         command.program(),
         command.on(),
         words.equals(typed) ? command.command() : DockerCommandLine.ofStep(words),

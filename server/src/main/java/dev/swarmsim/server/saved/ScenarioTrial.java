@@ -1,15 +1,17 @@
 package dev.swarmsim.server.saved;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Fact;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.VirtualTimes;
@@ -40,7 +42,7 @@ final class ScenarioTrial {
   /**
    * @param steps a scenario without expectations, which ends when the session does
    */
-  ScenarioTrial(ScenarioSpec steps, StageHistory session, ScenarioParser parser) {
+  ScenarioTrial(ScenarioSpec steps, StageHistory session, ScenarioReader parser) {
     this.session = session;
     long endNanos = steps.endsNanos();
     ScenarioSpec draft = steps.but().expect(SeenExpectations.of(session, steps, endNanos)).build();
@@ -74,27 +76,20 @@ final class ScenarioTrial {
     List<Step> others =
         scenario.steps().stream().filter(step -> !(step.action() instanceof Fault)).toList();
     Expectations all = scenario.expect();
-    var ofOthers = new ArrayList<>(all.at());
+    var ofOthers = new ArrayList<>(all.claims());
     ofOthers.removeIf(end ->
-        end.that().facts().stream()
-            .anyMatch(fact -> fact instanceof Fact.Up || fact == Fact.Plain.MANAGERS_UP));
-    var rest =
-        new Expectations(
-            all.checks(),
-            all.always(),
-            all.never(),
-            ofOthers,
-            all.eventually(),
-            all.sometimes(),
-            all.history());
+        end.form() == Claim.Form.AT
+            && end.that().facts().stream()
+                .anyMatch(fact -> fact instanceof Fact.Up || fact == Fact.Plain.MANAGERS_UP));
+    Expectations rest = all.withClaims(ofOthers);
     return others.size() < scenario.steps().size()
         && session.violation.isEmpty()
-        && ScenarioRun.run(scenario.but().steps(others).expect(rest).build(), RunSettings.DEFAULT)
+        && ScenarioRunner.run(scenario.but().steps(others).expect(rest).build(), RunOptions.DEFAULT)
             .held();
   }
 
   private void run(long endNanos) {
-    ScenarioRun run = ScenarioRun.open(scenario, RunSettings.DEFAULT);
+    ScenarioRun run = ScenarioRun.open(scenario, RunOptions.DEFAULT);
     var played = new StageHistory(run.stage());
     while (run.nextNanos().orElse(Long.MAX_VALUE) <= endNanos) {
       run.step();

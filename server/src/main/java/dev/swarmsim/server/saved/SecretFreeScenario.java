@@ -3,11 +3,11 @@ package dev.swarmsim.server.saved;
 import dev.swarmsim.server.observed.RecordingSecrets;
 import dev.swarmsim.server.observed.Replacements;
 import dev.swarmsim.server.observed.YamlValues;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
@@ -15,7 +15,7 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
@@ -38,13 +38,13 @@ public final class SecretFreeScenario {
   /** Why there is no such scenario, as a clause. */
   public static final String IMPOSSIBLE = "the failure depends on the value of a secret";
 
-  private final ScenarioParser parser = Orchestrators.parser().ofChoicesMade();
-  private final RunSettings settings;
+  private final ScenarioReader parser = ScenarioRunner.reader().ofChoicesMade();
+  private final RunOptions settings;
   private final String text;
   private final RecordingSecrets found = new RecordingSecrets();
   private final RunResult original;
 
-  private SecretFreeScenario(ScenarioSpec scenario, RunSettings settings) {
+  private SecretFreeScenario(ScenarioSpec scenario, RunOptions settings) {
     this.settings = settings;
     this.text = ScenarioWriter.write(withoutImportedValues(scenario));
     found.scenario(text);
@@ -57,7 +57,7 @@ public final class SecretFreeScenario {
    * @param scenario with all its files inline; it is returned itself if it has no secrets
    * @return empty if the run takes another course without them
    */
-  public static Optional<ScenarioSpec> of(ScenarioSpec scenario, RunSettings settings) {
+  public static Optional<ScenarioSpec> of(ScenarioSpec scenario, RunOptions settings) {
     boolean hasValues = !withoutImportedValues(scenario).cluster().equals(scenario.cluster());
     String text = ScenarioWriter.write(scenario);
     boolean hasScripts = text.contains(ScenarioCatalogue.SHELL + ": ");
@@ -80,7 +80,7 @@ public final class SecretFreeScenario {
     }
     if (scenario.steps().stream().anyMatch(step -> step.action() instanceof Action.Command)) {
       try {
-        watch(scenario, RunSettings.DEFAULT, secrets);
+        watch(scenario, RunOptions.DEFAULT, secrets);
       } catch (RuntimeException | AssertionError failed) {
         // The caller's own run reports this. The secrets up to here are known.
       }
@@ -106,7 +106,7 @@ public final class SecretFreeScenario {
   }
 
   private static RunResult watch(
-      ScenarioSpec scenario, RunSettings settings, RecordingSecrets secrets) {
+      ScenarioSpec scenario, RunOptions settings, RecordingSecrets secrets) {
     ScenarioRun run = ScenarioRun.open(scenario, settings);
     secrets.watch(run.stage());
     return run.finish();
@@ -151,10 +151,10 @@ public final class SecretFreeScenario {
               new YamlValues(stated)
                   .rewrite((key, value) ->
                       key.matches("name|orchestrator|imported") ? value : repeated.in(value)));
-      RunResult result = ScenarioRun.run(hidden, settings);
+      RunResult result = ScenarioRunner.run(hidden, settings);
       ScenarioSpec relaxed = withoutExpectationsOnValues(hidden, result);
       if (!relaxed.steps().equals(hidden.steps())) {
-        result = ScenarioRun.run(relaxed, settings);
+        result = ScenarioRunner.run(relaxed, settings);
       }
       return endsAlike(result, secrets.all()) ? Optional.of(relaxed) : Optional.empty();
     } catch (ScenarioException invalid) {
@@ -185,7 +185,8 @@ public final class SecretFreeScenario {
                   step.forNanos(),
                   step.line(),
                   true,
-                  step.when())
+                  step.when(),
+                  step.mayBeUntested())
               : step);
     }
     return hidden.but().steps(steps).build();

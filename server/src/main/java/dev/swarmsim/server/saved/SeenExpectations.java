@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.cluster.meter.ShortPeriods.Shortage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -53,8 +54,7 @@ final class SeenExpectations {
   static Expectations of(StageHistory session, ScenarioSpec scenario, long endNanos) {
     Vocabulary names = Vocabularies.of(scenario);
     Condition writable = names.condition("writable").orElseThrow();
-    var never = new ArrayList<Expectations.During>();
-    var eventually = new ArrayList<Expectations.Eventually>();
+    var claims = new ArrayList<Claim>();
     for (Map.Entry<Long, StageHistory.Writes> change : session.writes.entrySet()) {
       Map.Entry<Long, StageHistory.Writes> next = session.writes.higherEntry(change.getKey());
       long fromNanos = Math.ceilDiv(change.getKey(), SECOND_NANOS) * SECOND_NANOS;
@@ -62,7 +62,7 @@ final class SeenExpectations {
       long toNanos = (untilNanos / SECOND_NANOS - 1) * SECOND_NANOS;
       boolean blocked = change.getValue() == StageHistory.Writes.BLOCKED;
       if (blocked && fromNanos < toNanos) {
-        never.add(new Expectations.During(fromNanos, toNanos, writable, 0));
+        claims.add(Claim.never(fromNanos, toNanos, writable));
       }
       if (next != null
           && next.getValue() == StageHistory.Writes.POSSIBLE
@@ -70,7 +70,7 @@ final class SeenExpectations {
         long afterNanos = blocked ? Math.max(fromNanos, toNanos) : fromNanos;
         long withinNanos =
             Math.ceilDiv(untilNanos + SECOND_NANOS - afterNanos, RECOVERY_NANOS) * RECOVERY_NANOS;
-        eventually.add(new Expectations.Eventually(afterNanos, withinNanos, writable, 0));
+        claims.add(Claim.eventually(afterNanos, afterNanos + withinNanos, writable, 0));
       }
     }
 
@@ -80,23 +80,16 @@ final class SeenExpectations {
           (Math.ceilDiv(drain.toNanos(), SECOND_NANOS) + 1) * SECOND_NANOS - afterNanos;
       names
           .condition("running(on %s) == %s".formatted(drain.node(), drain.running()))
-          .ifPresent(that ->
-              eventually.add(new Expectations.Eventually(afterNanos, withinNanos, that, 0)));
+          .ifPresent(
+              that -> claims.add(Claim.eventually(afterNanos, afterNanos + withinNanos, that, 0)));
     }
 
-    var at = new ArrayList<Expectations.Moment>();
     for (String text :
         Stream.concat(workloadsAtEnd(session).stream(), nodesAtEnd(session).stream()).toList()) {
-      names.condition(text).ifPresent(that -> at.add(new Expectations.Moment(endNanos, that, 0)));
+      names.condition(text).ifPresent(that -> claims.add(Claim.at(endNanos, that, 0)));
     }
-    return new Expectations(
-        List.of(),
-        shortages(session, names, endNanos),
-        never,
-        at,
-        eventually,
-        List.of(),
-        Optional.empty());
+    claims.addAll(shortages(session, names, endNanos));
+    return Expectations.none().withClaims(claims);
   }
 
   private static List<String> workloadsAtEnd(StageHistory session) {
@@ -156,9 +149,8 @@ final class SeenExpectations {
     return conditions;
   }
 
-  private static List<Expectations.During> shortages(
-      StageHistory session, Vocabulary names, long endNanos) {
-    var always = new ArrayList<Expectations.During>();
+  private static List<Claim> shortages(StageHistory session, Vocabulary names, long endNanos) {
+    var always = new ArrayList<Claim>();
     for (Period<Shortage> period : session.shortages(endNanos)) {
       long firstNanos = Math.ceilDiv(period.fromNanos(), SECOND_NANOS) * SECOND_NANOS;
       long seconds = Math.ceilDiv(Math.min(endNanos, period.toNanos()) - firstNanos, SECOND_NANOS);
@@ -175,7 +167,7 @@ final class SeenExpectations {
                   + name
                   + ") "
                   + (period.value().none() ? "== 0" : "< replicas(" + name + ")"))
-          .ifPresent(that -> always.add(new Expectations.During(fromNanos, toNanos, that, 0)));
+          .ifPresent(that -> always.add(Claim.always(fromNanos, toNanos, that)));
     }
     return always;
   }

@@ -11,14 +11,14 @@ import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.swarm.EngineCommands;
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.imported.ValueMask;
 import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Target;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioComments;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.Durations;
@@ -76,7 +76,7 @@ public final class SessionScenario implements Journal {
   }
 
   private Api api(
-      String program, BiFunction<SimStage, Optional<ValueMask>, ClientCommands> translators) {
+      String program, BiFunction<WorldStage, Optional<ValueMask>, ClientCommands> translators) {
     return new Api(
         program,
         translators.apply(world.cluster(), Optional.empty()),
@@ -85,7 +85,7 @@ public final class SessionScenario implements Journal {
   }
 
   @Override
-  public long called(SimStage stage, String endpoint, HttpRequest request) {
+  public long called(WorldStage stage, String endpoint, HttpRequest request) {
     calls++;
     String[] words = endpoint.split(" ", 2);
     if (apis.containsKey(words[0])) {
@@ -130,7 +130,7 @@ public final class SessionScenario implements Journal {
   }
 
   @Override
-  public void responded(long number, SimStage stage, HttpResponse response) {
+  public void responded(long number, WorldStage stage, HttpResponse response) {
     if (pending.containsKey(number)) {
       pending.remove(number).accept(Optional.of(response));
     }
@@ -151,11 +151,11 @@ public final class SessionScenario implements Journal {
    *
    * @param withSecrets whether to keep secrets, passwords and the private values of real clients
    */
-  public SavedScenario save(ScenarioParser parser, boolean withSecrets) {
+  public SavedScenario save(ScenarioReader parser, boolean withSecrets) {
     return save(parser, withSecrets, true);
   }
 
-  private SavedScenario save(ScenarioParser parser, boolean withSecrets, boolean rounds) {
+  private SavedScenario save(ScenarioReader parser, boolean withSecrets, boolean rounds) {
     if (world.live().exercise().isPresent()) {
       return saveAnswer();
     }
@@ -281,12 +281,12 @@ public final class SessionScenario implements Journal {
    * Like {@link #save}, but the times are not rounded, so that a run has the same events. An opened
    * scenario keeps its {@link OpenedParts}.
    */
-  public SavedScenario saveExactly(ScenarioParser parser, boolean withSecrets) {
+  public SavedScenario saveExactly(ScenarioReader parser, boolean withSecrets) {
     return save(parser, withSecrets, false);
   }
 
   /** Returns the trial with the roundest times that keep the outcome, or else the closest one. */
-  private ScenarioTrial closestTrial(List<ScenarioSpec> roundings, ScenarioParser parser) {
+  private ScenarioTrial closestTrial(List<ScenarioSpec> roundings, ScenarioReader parser) {
     var trials = new ArrayList<ScenarioTrial>();
     for (ScenarioSpec rounded : roundings) {
       trials.add(new ScenarioTrial(rounded, history, parser));

@@ -12,7 +12,7 @@ import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class SessionSteps {
 
   private final StageHistory history;
   private final ScenarioSpec setup;
-  private final ScenarioParser parser;
+  private final ScenarioReader parser;
   private final Optional<SecretValues> secrets;
   private final Omissions omissions;
   private final StepLines lines;
@@ -54,7 +54,7 @@ final class SessionSteps {
   SessionSteps(
       StageHistory history,
       ScenarioSpec setup,
-      ScenarioParser parser,
+      ScenarioReader parser,
       Optional<SecretValues> secrets,
       Omissions omissions) {
     this.history = history;
@@ -171,7 +171,7 @@ final class SessionSteps {
     Optional<Integer> exit =
         error.isEmpty() ? failure.map(CommandClient.Result::exitCode) : Optional.empty();
     var action =
-        new Action.OtherClient(
+        new Action.Command(
             command.program(),
             command.on(),
             command.isShell() ? shown.line() : lines.of(shown),

@@ -1,19 +1,19 @@
 package dev.swarmsim.server.saved;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.FaultInjected;
 import dev.swarmsim.simulator.cluster.meter.OutageMeter;
 import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
 import dev.swarmsim.simulator.cluster.meter.ShortPeriods.Shortage;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Step;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * Observes a session or a run: its input, its leaders, and when it could not write. Times count
  * from the boot, as those of a scenario do.
  */
-final class StageHistory implements ClusterObserver {
+final class StageHistory implements Observer {
   /** Whether writes commit. */
   enum Writes {
     POSSIBLE("writes are possible again"),
@@ -59,7 +59,7 @@ final class StageHistory implements ClusterObserver {
   /** A node that was drained for some time, and how much still ran there when that ended. */
   record Drain(String node, long fromNanos, long toNanos, int running) {}
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final long bootNanos;
   private final long startNanos;
   private final ShortPeriods downtime;
@@ -84,7 +84,7 @@ final class StageHistory implements ClusterObserver {
   /** The first violation of a built-in check, which ends a run but not a session. */
   Optional<CheckFailure> violation = Optional.empty();
 
-  StageHistory(SimStage stage) {
+  StageHistory(WorldStage stage) {
     this.stage = stage;
     this.bootNanos = stage.bootNanos();
     this.startNanos = nowNanos();

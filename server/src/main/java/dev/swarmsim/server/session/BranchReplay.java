@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,7 +113,7 @@ final class BranchReplay implements JournalReplayer.Comparison {
   }
 
   @Override
-  public void responded(Exchange recorded, HttpResponse response, SimStage stage) {
+  public void responded(Exchange recorded, HttpResponse response, WorldStage stage) {
     // Responses are not kept in memory.
   }
 }

@@ -3,7 +3,7 @@ package dev.swarmsim.server.session;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class Branches {
   public record Branch(int id, String label, int parent, long atNanos, SessionWorld world) {}
 
   private interface WorldFactory {
-    SessionWorld open(RunSettings options, Journal journal);
+    SessionWorld open(RunOptions options, Journal journal);
   }
 
   private final SessionWorld main;
@@ -270,9 +270,9 @@ public final class Branches {
       throws IOException {
     Optional<StoredJournal> journal = main.journal().beginBranch(id, header);
     if (journal.isEmpty()) {
-      return factory.open(RunSettings.DEFAULT, Journal.NONE);
+      return factory.open(RunOptions.DEFAULT, Journal.NONE);
     }
-    SessionWorld world = factory.open(RunSettings.DEFAULT.watchedBy(journal.get()), journal.get());
+    SessionWorld world = factory.open(RunOptions.DEFAULT.watchedBy(journal.get()), journal.get());
     world
         .live()
         .onClose(() -> {

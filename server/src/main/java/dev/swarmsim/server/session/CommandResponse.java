@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.run.Stage.Printed;
+import dev.swarmsim.simulator.run.WorldStage.Printed;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
 

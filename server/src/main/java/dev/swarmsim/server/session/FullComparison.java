@@ -2,9 +2,9 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.TraceHash;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +56,8 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
   }
 
   /** Returns an observer that compares the trace hashes. */
-  ClusterObserver events() {
-    return new ClusterObserver() {
+  Observer events() {
+    return new Observer() {
       @Override
       public void recorded(
           long number, long timeNanos, String node, String what, long detail, long hash) {
@@ -110,31 +110,31 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
 
   /** Returns the recorded request number, which identifies the stream to compare with. */
   @Override
-  public long called(SimStage stage, String endpoint, HttpRequest request) {
+  public long called(WorldStage stage, String endpoint, HttpRequest request) {
     return current;
   }
 
   @Override
-  public void noted(Exchange recorded, String difference, SimStage stage) {
+  public void noted(Exchange recorded, String difference, WorldStage stage) {
     responses.noted(recorded, difference, stage);
   }
 
   @Override
-  public void responded(Exchange recorded, HttpResponse response, SimStage stage) {
+  public void responded(Exchange recorded, HttpResponse response, WorldStage stage) {
     responses.responded(recorded, response, stage, diverged());
   }
 
   @Override
-  public void ended(long number, SimStage stage, ResponseDigest streamed) {
+  public void ended(long number, WorldStage stage, ResponseDigest streamed) {
     streamed(number, stage, streamed);
   }
 
   @Override
-  public void disconnected(long number, SimStage stage, Optional<ResponseDigest> streamed) {
+  public void disconnected(long number, WorldStage stage, Optional<ResponseDigest> streamed) {
     streamed.ifPresent(digest -> streamed(number, stage, digest));
   }
 
-  private void streamed(long number, SimStage stage, ResponseDigest now) {
+  private void streamed(long number, WorldStage stage, ResponseDigest now) {
     ResponseDigest expected = streams.get(number);
     if (expected != null && !expected.equals(now) && !diverged()) {
       responses.streamed(exchanges.get(number), expected, now, stage);
@@ -152,7 +152,7 @@ final class FullComparison implements Journal, JournalReplayer.Comparison {
   }
 
   /** Returns the differing responses and, unless the replay stopped early, the missing ones. */
-  List<String> differingResponses(SimStage stage) {
+  List<String> differingResponses(WorldStage stage) {
     return diverged() && stopsAtDivergence ? responses.lines() : responses.linesAtTheEnd(stage);
   }
 }

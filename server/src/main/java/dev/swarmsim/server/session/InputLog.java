@@ -2,7 +2,7 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +62,7 @@ final class InputLog implements Journal {
   }
 
   @Override
-  public long called(SimStage stage, String endpoint, HttpRequest request) {
+  public long called(WorldStage stage, String endpoint, HttpRequest request) {
     numbers.put(++calls, next.called(stage, endpoint, request));
     boolean control = endpoint.equals("control");
     if (!control) {
@@ -77,7 +77,7 @@ final class InputLog implements Journal {
   }
 
   @Override
-  public void responded(long number, SimStage stage, HttpResponse response) {
+  public void responded(long number, WorldStage stage, HttpResponse response) {
     next.responded(nextNumber(number), stage, response);
     if (!(response instanceof HttpResponse.Streamed)) {
       numbers.remove(number);
@@ -85,25 +85,25 @@ final class InputLog implements Journal {
   }
 
   @Override
-  public void opened(long number, SimStage stage) {
+  public void opened(long number, WorldStage stage) {
     next.opened(nextNumber(number), stage);
     openStreams++;
     keep(new SessionLine.Opened(number, TracePosition.of(stage)), 0);
   }
 
   @Override
-  public void sent(long number, SimStage stage, Optional<String> text) {
+  public void sent(long number, WorldStage stage, Optional<String> text) {
     next.sent(nextNumber(number), stage, text);
     keep(new SessionLine.Sent(number, TracePosition.of(stage), text), text.orElse("").length());
   }
 
   @Override
-  public void ended(long number, SimStage stage, ResponseDigest streamed) {
+  public void ended(long number, WorldStage stage, ResponseDigest streamed) {
     next.ended(nextNumber(number), stage, streamed);
   }
 
   @Override
-  public void disconnected(long number, SimStage stage, Optional<ResponseDigest> streamed) {
+  public void disconnected(long number, WorldStage stage, Optional<ResponseDigest> streamed) {
     next.disconnected(nextNumber(number), stage, streamed);
     openStreams -= numbers.remove(number) == null ? 0 : 1;
     keep(new SessionLine.Disconnected(number, TracePosition.of(stage), streamed), 0);

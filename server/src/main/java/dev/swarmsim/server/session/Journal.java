@@ -2,7 +2,7 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ public interface Journal {
         }
 
         @Override
-        public long called(SimStage stage, String endpoint, HttpRequest request) {
+        public long called(WorldStage stage, String endpoint, HttpRequest request) {
           return 0;
         }
       };
@@ -34,33 +34,33 @@ public interface Journal {
    * @param endpoint name of the endpoint that received it
    * @return the request's number
    */
-  long called(SimStage stage, String endpoint, HttpRequest request);
+  long called(WorldStage stage, String endpoint, HttpRequest request);
 
   /** Called with the response; for a stream, before its first chunk. */
-  default void responded(long number, SimStage stage, HttpResponse response) {}
+  default void responded(long number, WorldStage stage, HttpResponse response) {}
 
   /** Called before a stream starts. */
-  default void opened(long number, SimStage stage) {}
+  default void opened(long number, WorldStage stage) {}
 
   /**
    * Called before client input on a stream is handled.
    *
    * @param text empty at the end of input
    */
-  default void sent(long number, SimStage stage, Optional<String> text) {}
+  default void sent(long number, WorldStage stage, Optional<String> text) {}
 
   /** Called when the server ends a stream. */
-  default void ended(long number, SimStage stage, ResponseDigest streamed) {}
+  default void ended(long number, WorldStage stage, ResponseDigest streamed) {}
 
   /**
    * Called when the client of a stream has disconnected.
    *
    * @param streamed digest of the data sent to it; empty if the stream had already ended
    */
-  default void disconnected(long number, SimStage stage, Optional<ResponseDigest> streamed) {}
+  default void disconnected(long number, WorldStage stage, Optional<ResponseDigest> streamed) {}
 
   /** Called at a clean shutdown. */
-  default void end(SimStage stage) {}
+  default void end(WorldStage stage) {}
 
   /**
    * Starts the recording of a branch of this session; empty if branches are not recorded.

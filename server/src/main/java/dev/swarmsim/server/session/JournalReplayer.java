@@ -2,7 +2,7 @@ package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ final class JournalReplayer {
   private static final long DRAIN_NANOS = TimeUnit.MINUTES.toNanos(4);
 
   private final SessionWorld world;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final List<SessionLine> lines;
   private final Comparison comparison;
   private final RequestTranslator translation;
@@ -79,10 +79,10 @@ final class JournalReplayer {
     void submitted(Exchange recorded);
 
     /** Called with the response to a replayed request; after retries, with the last one. */
-    void responded(Exchange recorded, HttpResponse response, SimStage stage);
+    void responded(Exchange recorded, HttpResponse response, WorldStage stage);
 
     /** Called with a difference that the response does not show. */
-    default void noted(Exchange recorded, String difference, SimStage stage) {}
+    default void noted(Exchange recorded, String difference, WorldStage stage) {}
   }
 
   private long requests;

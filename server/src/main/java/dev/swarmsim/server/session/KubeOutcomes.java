@@ -4,7 +4,7 @@ import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.kube.tools.ToolClient;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ final class KubeOutcomes {
   }
 
   private static boolean printedOnly(Exchange recorded, String error) {
-    return isRecorded(recorded, CommandResponse.of(new Stage.Printed(1, "", error)));
+    return isRecorded(recorded, CommandResponse.of(new WorldStage.Printed(1, "", error)));
   }
 
   /**
@@ -85,7 +85,7 @@ final class KubeOutcomes {
         .mapToObj(revision ->
             "%s skipped rollback (current template already matches revision %d)\n"
                 .formatted(workload.group(1), revision))
-        .map(line -> CommandResponse.of(new Stage.Printed(0, line, "")))
+        .map(line -> CommandResponse.of(new WorldStage.Printed(0, line, "")))
         .filter(response -> isRecorded(recorded, response))
         .findFirst();
   }

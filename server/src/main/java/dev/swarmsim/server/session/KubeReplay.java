@@ -18,9 +18,9 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.kube.KubeTranslator;
 import dev.swarmsim.server.kube.KubectlRequest;
 import dev.swarmsim.server.kube.ReplayDisks;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.ClusterTerminal;
 import dev.swarmsim.simulator.kubectl.Replayed;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +66,7 @@ final class KubeReplay {
 
   private final SessionWorld world;
   private final boolean startsAdmittedOtherwise;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final JournalReplayer.Comparison comparison;
   private final BiConsumer<Exchange, HttpResponse> onResponse;
   private final KubeTranslator translator;

@@ -8,9 +8,9 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.swarm.ServedStore;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,9 +48,9 @@ public final class ObjectNames {
   private static final List<ObjectKind<?>> NAMED =
       List.of(ObjectKind.SERVICE, ObjectKind.NETWORK, ObjectKind.SECRET, ObjectKind.CONFIG);
 
-  private final SimStage stage;
+  private final WorldStage stage;
 
-  public ObjectNames(SimStage stage) {
+  public ObjectNames(WorldStage stage) {
     this.stage = stage;
   }
 

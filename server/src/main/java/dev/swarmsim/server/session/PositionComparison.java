@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.Optional;
 
 /** Compares trace positions only at inputs, which is enough to detect that a replay diverged. */
@@ -35,17 +35,17 @@ final class PositionComparison implements JournalReplayer.Comparison {
   }
 
   @Override
-  public void noted(Exchange recorded, String difference, SimStage stage) {
+  public void noted(Exchange recorded, String difference, WorldStage stage) {
     responses.noted(recorded, difference, stage);
   }
 
   @Override
-  public void responded(Exchange recorded, HttpResponse response, SimStage stage) {
+  public void responded(Exchange recorded, HttpResponse response, WorldStage stage) {
     responses.responded(recorded, response, stage, true);
   }
 
   /** Returns the result so far. */
-  RestoreResult result(long requests, SimStage stage) {
+  RestoreResult result(long requests, WorldStage stage) {
     return new RestoreResult(
         requests, diverged, responses.linesAtTheEnd(stage), responses.otherTexts());
   }

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ final class ResponseDifferences {
     }
   }
 
-  void responded(Exchange recorded, HttpResponse response, SimStage stage, boolean diverged) {
+  void responded(Exchange recorded, HttpResponse response, WorldStage stage, boolean diverged) {
     if (recorded.response().isEmpty()) {
       return;
     }
@@ -61,11 +61,11 @@ final class ResponseDifferences {
                 now.text() + beginning(response)));
   }
 
-  void noted(Exchange recorded, String difference, SimStage stage) {
+  void noted(Exchange recorded, String difference, WorldStage stage) {
     differences.add(aboutWrites++, request(recorded, stage) + "\n  " + difference);
   }
 
-  void streamed(Exchange recorded, ResponseDigest expected, ResponseDigest now, SimStage stage) {
+  void streamed(Exchange recorded, ResponseDigest expected, ResponseDigest now, WorldStage stage) {
     differences.add(
         "%s: streamed body\n  recorded:  %s\n  now:       %s"
             .formatted(request(recorded, stage), expected.text(), now.text()));
@@ -79,7 +79,7 @@ final class ResponseDifferences {
         : "";
   }
 
-  private static String request(Exchange recorded, SimStage stage) {
+  private static String request(Exchange recorded, WorldStage stage) {
     SessionLine.Call call = recorded.call();
     return "call %d, %s %s at %s, received at %s"
         .formatted(
@@ -111,7 +111,7 @@ final class ResponseDifferences {
   }
 
   /** Returns the differences, followed by the requests that got no response. */
-  List<String> linesAtTheEnd(SimStage stage) {
+  List<String> linesAtTheEnd(WorldStage stage) {
     var all = new ArrayList<>(differences);
     open.forEach((number, recorded) -> {
       SessionLine.Response expected = recorded.response().orElseThrow();

@@ -3,8 +3,8 @@ package dev.swarmsim.server.session;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.live.WorldHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.TraceBuffer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
@@ -30,7 +30,7 @@ public final class SessionReplay {
   public static SessionReplayResult run(
       SessionFile file,
       ScenarioSpec scenario,
-      RunSettings options,
+      RunOptions options,
       BiFunction<LiveWorld, String, HttpHandler> handlers,
       TraceBuffer events,
       boolean stopsAtDivergence,

@@ -6,9 +6,9 @@ import dev.swarmsim.server.kube.ReplayDisks;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.live.WorldHost;
 import dev.swarmsim.simulator.cluster.ClusterOption;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ public final class SessionWorld {
   private final ScenarioSpec scenario;
   private final InputLog input;
   private final Branches branches;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final LiveWorld live;
   private final BiFunction<LiveWorld, String, HttpHandler> handlerFactory;
   private final Journal journal;
@@ -46,7 +46,7 @@ public final class SessionWorld {
   private SessionWorld(
       SessionHeader header,
       ScenarioSpec scenario,
-      SimStage stage,
+      WorldStage stage,
       LiveWorld live,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal) {
@@ -74,13 +74,13 @@ public final class SessionWorld {
   public static SessionWorld open(
       SessionHeader header,
       ScenarioSpec scenario,
-      RunSettings options,
+      RunOptions options,
       BiFunction<LiveWorld, String, HttpHandler> handlerFactory,
       Journal journal,
       boolean drawn,
       WorldHost host) {
-    RunSettings seeded = options.withSeed(header.seed());
-    SimStage stage =
+    RunOptions seeded = options.withSeed(header.seed());
+    WorldStage stage =
         Orchestrators.open(
             scenario,
             header.kubernetes().filter(settings -> !settings.cloud()).isPresent()
@@ -131,7 +131,7 @@ public final class SessionWorld {
           new BranchReplay(
               this, now.nowNanos() - now.beganNanos(), Long.MAX_VALUE, BranchReplay.Purpose.SAVE);
       return observer -> {
-        SessionWorld copy = reopen(RunSettings.DEFAULT, observer);
+        SessionWorld copy = reopen(RunOptions.DEFAULT, observer);
         try {
           replay.into(copy);
         } finally {
@@ -172,7 +172,7 @@ public final class SessionWorld {
   }
 
   /** Returns the stage that holds the world, whatever its orchestrator. */
-  public SimStage cluster() {
+  public WorldStage cluster() {
     return stage;
   }
 
@@ -227,7 +227,7 @@ public final class SessionWorld {
   }
 
   /** Creates this world again in its initial state, not yet started. */
-  SessionWorld reopen(RunSettings options, Journal other) {
+  SessionWorld reopen(RunOptions options, Journal other) {
     return open(header, scenario, options, handlerFactory, other, true, live.host());
   }
 }

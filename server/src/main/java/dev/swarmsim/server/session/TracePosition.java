@@ -1,6 +1,6 @@
 package dev.swarmsim.server.session;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.JsonObject;
 
 /**
@@ -12,7 +12,7 @@ import dev.swarmsim.simulator.text.json.JsonObject;
  */
 public record TracePosition(long atNanos, long events, String hash) {
   /** Returns the current position of a world. */
-  public static TracePosition of(SimStage stage) {
+  public static TracePosition of(WorldStage stage) {
     return new TracePosition(stage.nowNanos(), stage.recorded(), stage.traceHash());
   }
 

@@ -6,9 +6,9 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.observed.ClientCommand;
 import dev.swarmsim.server.observed.ClientCommands;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.imported.ValueMask;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.Base64;
 import java.util.List;
@@ -42,13 +42,13 @@ public final class EngineCommands implements ClientCommands {
           "/commit",
           "a commit of a container");
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Optional<ValueMask> mask;
 
   /**
    * @param mask empty to keep private values
    */
-  public EngineCommands(SimStage stage, Optional<ValueMask> mask) {
+  public EngineCommands(WorldStage stage, Optional<ValueMask> mask) {
     this.mask = mask;
     this.stage = stage;
   }

@@ -7,7 +7,6 @@ import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.observed.ClientCommand;
 import dev.swarmsim.server.observed.StepQuoting;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
@@ -22,6 +21,7 @@ import dev.swarmsim.simulator.json.ConfigJson;
 import dev.swarmsim.simulator.json.NodeJson;
 import dev.swarmsim.simulator.json.SecretJson;
 import dev.swarmsim.simulator.json.ServiceJson;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.text.json.Json;
@@ -51,7 +51,7 @@ final class EngineWrite {
 
   /** Creates a write to the object with a name or id, which is empty for the swarm itself. */
   EngineWrite(
-      SimStage stage,
+      WorldStage stage,
       Optional<ValueMask> mask,
       String node,
       HttpRequest request,

@@ -5,7 +5,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ public final class SeatQuota {
   }
 
   /** Limits the control requests of all Engines of a swarm. A replay needs the same limit. */
-  public static void applyTo(SimStage stage) {
+  public static void applyTo(WorldStage stage) {
     SwarmCluster.of(stage.cluster()).world().limitRequests(SeatQuota::rejection);
   }
 }

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.swarm;
 
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.util.Optional;
 
@@ -10,7 +10,7 @@ public final class ServedStore {
   private ServedStore() {}
 
   /** Returns the leader's store, or else that of any manager. */
-  public static Optional<StoreView> of(SimStage stage) {
+  public static Optional<StoreView> of(WorldStage stage) {
     return SwarmCluster.of(stage.cluster()).store();
   }
 }

@@ -15,7 +15,6 @@ import dev.swarmsim.server.observed.ApiObserver;
 import dev.swarmsim.server.observed.EffectLog;
 import dev.swarmsim.server.observed.ObjectName;
 import dev.swarmsim.server.observed.ObservedObject;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineNetworks;
@@ -27,6 +26,7 @@ import dev.swarmsim.simulator.json.NetworkJson;
 import dev.swarmsim.simulator.json.NodeJson;
 import dev.swarmsim.simulator.json.SecretJson;
 import dev.swarmsim.simulator.json.ServiceJson;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonException;
@@ -67,14 +67,14 @@ public final class SwarmApiObserver implements ApiObserver {
           ObjectKind.SECRET,
           ObjectKind.CONFIG);
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final EffectLog effects = new EffectLog();
   private final SwarmEffects listener = new SwarmEffects(effects);
 
   /** The volumes that each node had when its Engine last ran. */
   private final Map<String, List<VolumeInfo>> volumes = new TreeMap<>();
 
-  public SwarmApiObserver(SimStage stage) {
+  public SwarmApiObserver(WorldStage stage) {
     this.stage = stage;
     SwarmCluster.of(stage.cluster()).watchedBy(listener);
   }

@@ -1,9 +1,9 @@
 package dev.swarmsim.server.sweep;
 
 import dev.swarmsim.server.observed.ApiCall;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.StepSequence;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
@@ -163,7 +163,7 @@ final class ProgramRun {
         skip(Waiting.REACTION_NANOS);
       } while (waiting.hasWork(clusterState()));
     }
-    long endNanos = cluster.ask(SimStage::nowNanos) + toNanos - fromNanos;
+    long endNanos = cluster.ask(WorldStage::nowNanos) + toNanos - fromNanos;
     cluster.run(stage -> traffic.beginPhase(fromNanos));
     supervisor.expect(routine());
     if (fromNanos > 0) {
@@ -203,7 +203,7 @@ final class ProgramRun {
     while (deviations.isEmpty()) {
       tick();
       if (deviations.isEmpty() && isQuiet()) {
-        long gapNanos = endNanos - cluster.ask(SimStage::nowNanos);
+        long gapNanos = endNanos - cluster.ask(WorldStage::nowNanos);
 
         boolean matches = setup.baseline().isPresent() && !isUnfinished();
         long skipNanos = waiting.nextSkipNanos(gapNanos, matches, clusterState());

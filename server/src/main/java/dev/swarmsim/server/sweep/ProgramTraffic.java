@@ -12,7 +12,7 @@ import dev.swarmsim.server.observed.EffectLog;
 import dev.swarmsim.server.observed.ObjectEffect;
 import dev.swarmsim.server.observed.ObjectName;
 import dev.swarmsim.server.observed.ObservedObject;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -107,7 +107,7 @@ final class ProgramTraffic {
   }
 
   CompletableFuture<HttpResponse> forward(
-      SimStage stage, HttpRequest request, ProgramConnection from) {
+      WorldStage stage, HttpRequest request, ProgramConnection from) {
     Optional<ApiCall> described = cluster.observer().describe(request);
     if (described.isEmpty()) {
       return cluster.send(stage, request);
@@ -132,7 +132,8 @@ final class ProgramTraffic {
     });
   }
 
-  private CompletableFuture<HttpResponse> watch(SimStage stage, ApiCall call, HttpRequest request) {
+  private CompletableFuture<HttpResponse> watch(
+      WorldStage stage, ApiCall call, HttpRequest request) {
     if (fails(new Rest.Request(call.opening(), false), request, false)) {
       return CompletableFuture.completedFuture(cluster.dialect().failure(request));
     }
@@ -148,7 +149,8 @@ final class ProgramTraffic {
     return cluster.send(stage, request, Optional.empty(), listener);
   }
 
-  private CompletableFuture<HttpResponse> read(SimStage stage, ApiCall call, HttpRequest request) {
+  private CompletableFuture<HttpResponse> read(
+      WorldStage stage, ApiCall call, HttpRequest request) {
     ApiDialect api = cluster.dialect();
     var read = new Rest.Request(call, call.isList() && api.canBeStale(request));
     if (stale && read.versioned()) {
@@ -178,7 +180,7 @@ final class ProgramTraffic {
   }
 
   private CompletableFuture<HttpResponse> write(
-      SimStage stage, ApiCall call, HttpRequest request, ProgramConnection from) {
+      WorldStage stage, ApiCall call, HttpRequest request, ProgramConnection from) {
     sentWrite.set(true);
     // The Engines' objects are polled, and this write may remove one.
     EffectLog effects = cluster.observer().effects();
@@ -295,7 +297,7 @@ final class ProgramTraffic {
   }
 
   /** Returns whether the cluster may still suffer from the trial's loss of the quorum. */
-  boolean isInOutage(SimStage stage) {
+  boolean isInOutage(WorldStage stage) {
     return stage.nowNanos()
         < outageEndsNanos + (stage.facts().writable() ? 0 : 2 * QuorumOutage.NANOS);
   }

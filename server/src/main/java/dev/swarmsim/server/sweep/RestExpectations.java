@@ -8,7 +8,6 @@ import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.time.EventQueue;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +25,7 @@ final class RestExpectations {
   private final Ledger ledger = new Ledger();
   private final List<Claim> awaited = new ArrayList<>();
   private final SimCluster cluster;
-  private final List<StatedClaim> claims;
+  private final List<Claim> claims;
   private final ConditionSubjects subjects;
 
   /** The lines of the claims that may go untested. */
@@ -34,12 +33,11 @@ final class RestExpectations {
 
   RestExpectations(SimCluster cluster, ScenarioSpec scenario) {
     this.cluster = cluster;
-    this.claims = scenario.statedClaims().stream().filter(one -> !one.mayBeUntested()).toList();
-    scenario.statedClaims().stream()
-        .filter(StatedClaim::mayBeUntested)
-        .forEach(one -> optional.add(one.claim().line()));
-    this.subjects =
-        ConditionSubjects.of(cluster, claims.stream().map(one -> one.claim().that()).toList());
+    this.claims = scenario.expect().claims().stream().filter(one -> !one.mayBeUntested()).toList();
+    scenario.expect().claims().stream()
+        .filter(Claim::mayBeUntested)
+        .forEach(one -> optional.add(one.line()));
+    this.subjects = ConditionSubjects.of(cluster, claims.stream().map(one -> one.that()).toList());
     var watched = new ArrayList<Claim>();
     for (Claim claim : scenario.expect().claims()) {
       (claim.form() == Claim.Form.EVENTUALLY ? awaited : watched).add(claim);
@@ -73,7 +71,7 @@ final class RestExpectations {
     return claims.stream()
         .flatMap(one ->
             subjects
-                .missingIn(one.claim().that())
+                .missingIn(one.that())
                 .map(why -> "\"%s\" was not tested: %s".formatted(one.title(), why))
                 .stream())
         .findFirst();

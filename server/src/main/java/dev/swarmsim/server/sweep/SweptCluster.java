@@ -25,10 +25,10 @@ import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.swarm.EngineDialect;
 import dev.swarmsim.server.swarm.SwarmApiObserver;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.stored.Build;
@@ -88,8 +88,8 @@ final class SweptCluster implements AutoCloseable {
           ServedWorld.open(
               header,
               scenario,
-              RunSettings.DEFAULT,
-              Orchestrators.parser(),
+              RunOptions.DEFAULT,
+              ScenarioRunner.reader(),
               journal,
               /* drawn= */ false);
     } catch (RuntimeException invalid) {
@@ -99,7 +99,7 @@ final class SweptCluster implements AutoCloseable {
     world
         .cluster()
         .watchedBy(
-            new ClusterObserver() {
+            new Observer() {
               @Override
               public void fileRead(String path, String text) {
                 files.put(path.replaceFirst("^\\./", ""), text);
@@ -139,11 +139,11 @@ final class SweptCluster implements AutoCloseable {
   }
 
   /** Runs a task on the world's thread, and waits for it. */
-  <T> T ask(Function<SimStage, T> task) {
+  <T> T ask(Function<WorldStage, T> task) {
     return live().enter(task).join();
   }
 
-  void run(Consumer<SimStage> task) {
+  void run(Consumer<WorldStage> task) {
     var _ =
         ask(stage -> {
           task.accept(stage);
@@ -183,12 +183,12 @@ final class SweptCluster implements AutoCloseable {
   }
 
   /** Sends a request of the program without a fault. */
-  CompletableFuture<HttpResponse> send(SimStage stage, HttpRequest request) {
+  CompletableFuture<HttpResponse> send(WorldStage stage, HttpRequest request) {
     return send(stage, request, Optional.empty(), ClientNetwork.Listener.NONE);
   }
 
   CompletableFuture<HttpResponse> send(
-      SimStage stage,
+      WorldStage stage,
       HttpRequest request,
       Optional<ClientFault> fault,
       ClientNetwork.Listener listener) {
@@ -212,7 +212,7 @@ final class SweptCluster implements AutoCloseable {
    * @param leading whether it should be the leader. A swarm's client is not moved for that, since
    *     each Engine has its own volumes and containers
    */
-  private HttpHandler manager(SimStage stage, boolean leading) {
+  private HttpHandler manager(WorldStage stage, boolean leading) {
     Optional<String> leader = stage.facts().leader();
     List<String> running =
         stage.names().stream()

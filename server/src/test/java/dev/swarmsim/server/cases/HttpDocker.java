@@ -10,7 +10,6 @@ import dev.swarmsim.server.http.HttpServer;
 import dev.swarmsim.server.http.Limits;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,7 +47,7 @@ final class HttpDocker implements AutoCloseable {
   HttpDocker(WorldStage stage, Path directory) throws IOException {
     this.stage = stage;
     this.directory = directory;
-    var world = new LiveWorld(stage.toSimStage(), 0, true, new ThreadedHost());
+    var world = new LiveWorld(stage, 0, true, new ThreadedHost());
     world.stopAtViolation();
     for (String node : stage.names()) {
       HttpHandler api = EngineApi.of(world, node);
@@ -85,7 +84,7 @@ final class HttpDocker implements AutoCloseable {
   }
 
   /** Runs a command to its end. */
-  Stage.Printed run(String node, List<String> args, String stdin)
+  WorldStage.Printed run(String node, List<String> args, String stdin)
       throws IOException, InterruptedException {
     var line = new ArrayList<>(List.of("docker", "-H", "tcp://127.0.0.1:" + ports.get(node)));
     line.addAll(args);
@@ -115,7 +114,7 @@ final class HttpDocker implements AutoCloseable {
         assertNotNull(task, () -> line + " did not end");
         task.run();
       }
-      return new Stage.Printed(exit.join(), Files.readString(out), Files.readString(err));
+      return new WorldStage.Printed(exit.join(), Files.readString(out), Files.readString(err));
     } finally {
       process.destroyForcibly();
     }

@@ -3,20 +3,28 @@ package dev.swarmsim.server.cases;
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.Checks;
+import dev.swarmsim.simulator.cluster.EngineClient;
+import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.docker.DockerCli;
+import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Dialect;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.NodePlan;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
+import dev.swarmsim.simulator.swarm.SwarmPlugin;
 import dev.swarmsim.simulator.time.VirtualClock;
+import dev.swarmsim.simulator.world.SimWorld;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,9 +81,11 @@ final class Lab {
     this.nodes = plans.stream().map(NodePlan::name).toList();
     try {
       var scenario =
-          new ScenarioReader(
-                  Checks.names(), line -> DockerCli.validate(DockerCommandLine.parse(line)))
-              .parser()
+          ScenarioReader.of(
+                  new Dialect(
+                      Checks.names(), line -> DockerCli.validate(DockerCommandLine.parse(line))),
+                  OrchestratorProfile.SWARM,
+                  OrchestratorProfile.KUBERNETES)
               .read(CASES.resolve("lab.yaml"))
               .but()
               .network(network)
@@ -83,10 +93,13 @@ final class Lab {
               .files(new ScenarioFiles(new TreeMap<>(), Optional.of(FILES)))
               .build();
       this.stage =
-          WorldStage.openUnformed(
+          WorldStage.off(
+              new SwarmPlugin(),
               scenario,
               plans,
-              RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT));
+              RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT),
+              0);
+      world().boot();
     } catch (IOException | ScenarioException malformed) {
       throw new IllegalStateException(malformed);
     }
@@ -98,6 +111,21 @@ final class Lab {
 
   WorldStage stage() {
     return stage;
+  }
+
+  SimWorld world() {
+    return SwarmCluster.of(stage.cluster()).world();
+  }
+
+  private WorldStage.Printed run(String node, List<String> args, long interruptNanos) {
+    CommandClient.Running command =
+        ((EngineClient) stage.commands().client(EngineClient.NAME)).start(node, args);
+    long deadline = stage.nowNanos() + interruptNanos;
+    if (!stage.await(command.result(), interruptNanos)) {
+      stage.runTo(Math.max(deadline, stage.nowNanos()));
+      command.interrupt().run();
+    }
+    return StageCommands.printed(command.result().join());
   }
 
   double seconds() {
@@ -121,22 +149,21 @@ final class Lab {
   }
 
   /** Types a command; after so many seconds it is interrupted. */
-  Stage.Printed docker(String node, List<String> args, double interruptSeconds) {
-    Stage.Printed printed = stage.docker(node, args, (long) (interruptSeconds * SECOND));
+  WorldStage.Printed docker(String node, List<String> args, double interruptSeconds) {
+    WorldStage.Printed printed = run(node, args, (long) (interruptSeconds * SECOND));
     rememberTokens();
     return printed;
   }
 
   /** The swarm's objects as the first machine that knows them has them. */
   Optional<StoreView> objects() {
-    return nodes.stream().flatMap(node -> stage.objects(node).stream()).findFirst();
+    return nodes.stream().flatMap(node -> world().objects(node).stream()).findFirst();
   }
 
   /** The ids of the containers of a service on a machine. */
   List<String> containers(String node, String service) {
     String printed =
-        stage
-            .docker(
+        run(
                 node,
                 DockerCommandLine.parse(
                     "ps -q --no-trunc -f label=com.docker.swarm.service.name=" + service),
@@ -147,7 +174,7 @@ final class Lab {
 
   private void rememberTokens() {
     for (String node : nodes) {
-      Optional<Cluster> cluster = stage.objects(node).flatMap(StoreView::cluster);
+      Optional<Cluster> cluster = world().objects(node).flatMap(StoreView::cluster);
       if (cluster.isPresent()) {
         remember(workerTokens, cluster.get().getJoinTokens().getWorker());
         remember(unlockKeys, cluster.get().getUnlockKey());
@@ -181,25 +208,29 @@ final class Lab {
     switch (words.getFirst()) {
       case "crash" -> {
         // The lab's kernel closed the connections of a machine whose first process was killed.
-        stage.faults().kill(named);
+        stage.view().faults().processes().kill(named, Optional.empty());
         pass(CLOSING_SECONDS);
-        stage.faults().crash(named);
+        stage.view().faults().power().crash(named, NodeFault.Losing.UNSYNCED);
       }
-      case "kill", "stop" -> stage.faults().kill(named);
-      case "start" -> stage.faults().restart(named);
-      case "freeze" -> stage.faults().pause(named);
-      case "thaw" -> stage.faults().resume(named);
-      case "heal" -> stage.faults().heal(Optional.empty());
-      case "partition" -> stage.faults().isolate("partition", named, true, true);
+      case "kill", "stop" -> stage.view().faults().processes().kill(named, Optional.empty());
+      case "start" -> stage.view().faults().restart(named);
+      case "freeze" -> stage.view().faults().processes().pause(named, Optional.empty());
+      case "thaw" -> stage.view().faults().resume(named);
+      case "heal" -> stage.view().faults().heal(Optional.empty());
+      case "partition" -> stage.view().faults().links().isolate("partition", named, true, true);
       case "split" ->
           stage
+              .view()
               .faults()
+              .links()
               .partition(
                   "split",
                   words.stream()
                       .skip(1)
                       .map(side -> List.of(side.split(",")).stream().map("node"::concat).toList())
-                      .toList());
+                      .toList(),
+                  true,
+                  true);
       default -> {
         // The network of a machine; nothing that is compared depends on it.
       }

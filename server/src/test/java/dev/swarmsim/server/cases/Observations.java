@@ -1,6 +1,6 @@
 package dev.swarmsim.server.cases;
 
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,19 +21,20 @@ final class Observations {
       List.of("ls", "ps", "inspect", "services", "info", "logs");
 
   /** A command's output at one time. */
-  private record Look(double seconds, String node, List<String> words, Stage.Printed printed) {}
+  private record Look(
+      double seconds, String node, List<String> words, WorldStage.Printed printed) {}
 
   /** A recorded observation that has no match yet. */
   private record ShellWait(
       double since,
       String node,
       List<String> words,
-      Predicate<Stage.Printed> meets,
+      Predicate<WorldStage.Printed> meets,
       Runnable met) {}
 
   /** Receives each observation. */
   interface Witness {
-    void saw(String node, List<String> words, Stage.Printed printed);
+    void saw(String node, List<String> words, WorldStage.Printed printed);
   }
 
   private final Lab lab;
@@ -74,7 +75,7 @@ final class Observations {
   }
 
   /** Records the output of an observation. */
-  void remember(String node, List<String> words, Stage.Printed printed) {
+  void remember(String node, List<String> words, WorldStage.Printed printed) {
     witness.saw(node, words, printed);
     past.addLast(new Look(lab.seconds(), node, words, printed));
     while (past.getFirst().seconds() < lab.seconds() - TOLERANCE_SECONDS) {
@@ -83,7 +84,8 @@ final class Observations {
   }
 
   /** Returns whether it matched shortly before; if not, it stays pending. */
-  boolean meets(String node, List<String> words, Predicate<Stage.Printed> meets, Runnable met) {
+  boolean meets(
+      String node, List<String> words, Predicate<WorldStage.Printed> meets, Runnable met) {
     for (Look look : past) {
       if (look.node().equals(node) && look.words().equals(words) && meets.test(look.printed())) {
         return true;
@@ -104,7 +106,7 @@ final class Observations {
       if (lab.seconds() > look.since() + TOLERANCE_SECONDS) {
         waiting.remove(look);
       } else {
-        Stage.Printed printed = lab.docker(look.node(), look.words(), STEP_SECONDS);
+        WorldStage.Printed printed = lab.docker(look.node(), look.words(), STEP_SECONDS);
         witness.saw(look.node(), look.words(), printed);
         if (look.meets().test(printed)) {
           waiting.remove(look);

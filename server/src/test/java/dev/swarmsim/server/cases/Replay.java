@@ -1,6 +1,6 @@
 package dev.swarmsim.server.cases;
 
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -105,7 +105,7 @@ final class Replay {
     double before = lab.seconds();
     boolean stopped = step.stoppedSeconds() >= 0;
     List<String> words = words(step);
-    Stage.Printed printed =
+    WorldStage.Printed printed =
         lab.docker(
             step.node(), words, stopped ? step.stoppedSeconds() : step.seconds() + TIMEOUT_SECONDS);
     String recorded = comparable(step.exitCode(), step.stdout(), step.stderr());
@@ -116,7 +116,7 @@ final class Replay {
     if (likeness == Likeness.DIFFERENT && Observations.looks(step.args())) {
       Runnable met =
           () -> outcomes.set(place, outcomes.get(place).with(Likeness.SAME_BUT_FOR_TIME));
-      Predicate<Stage.Printed> meets =
+      Predicate<WorldStage.Printed> meets =
           other -> likeness(recorded, comparable(other)) != Likeness.DIFFERENT;
       if (looks.meets(step.node(), words, meets, met)) {
         met.run();
@@ -151,7 +151,7 @@ final class Replay {
         : Likeness.DIFFERENT;
   }
 
-  private static String comparable(Stage.Printed printed) {
+  private static String comparable(WorldStage.Printed printed) {
     return comparable(printed.exitCode(), printed.stdout(), printed.stderr());
   }
 

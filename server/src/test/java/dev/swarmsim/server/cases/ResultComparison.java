@@ -14,7 +14,7 @@ import dev.swarmsim.simulator.json.NodeJson;
 import dev.swarmsim.simulator.json.SecretJson;
 import dev.swarmsim.simulator.json.ServiceJson;
 import dev.swarmsim.simulator.json.TaskJson;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,7 +53,7 @@ final class ResultComparison {
         : diff(inProcess, overHttp);
   }
 
-  private static List<String> output(Stage.Printed printed) {
+  private static List<String> output(WorldStage.Printed printed) {
     List<String> lines = new ArrayList<>();
     // The in-process docker info omits the host: kernel, storage, runtimes.
     String stdout = OutputNormalizer.withoutHostInfo(printed.stdout());

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ final class TwinLabs implements AutoCloseable {
   private static final double TIMEOUT_SECONDS = 120;
 
   /** Output of a command, and the objects in the managers' stores after it. */
-  record Result(Stage.Printed printed, List<Object> objects) {}
+  record Result(WorldStage.Printed printed, List<Object> objects) {}
 
   /** Results of one command in both labs. */
   record Results(Result inProcess, Result overHttp) {}
@@ -67,9 +67,9 @@ final class TwinLabs implements AutoCloseable {
     if (!stdin.isEmpty()) {
       words.addAll(List.of("<<<", stdin));
     }
-    Stage.Printed inProcess = direct.docker(node, words, TIMEOUT_SECONDS);
+    WorldStage.Printed inProcess = direct.docker(node, words, TIMEOUT_SECONDS);
     history.add(lab -> lab.docker(node, words, TIMEOUT_SECONDS));
-    Stage.Printed overHttp = docker.run(node, args, stdin);
+    WorldStage.Printed overHttp = docker.run(node, args, stdin);
     long endNanos = Math.max(direct.stage().nowNanos(), served.stage().nowNanos());
     inBoth(lab -> lab.stage().runTo(endNanos));
 
@@ -85,7 +85,7 @@ final class TwinLabs implements AutoCloseable {
   private static List<Object> objects(Lab lab) {
     List<Object> objects = new ArrayList<>();
     for (String node : lab.stage().names()) {
-      Optional<StoreView> store = lab.stage().objects(node);
+      Optional<StoreView> store = lab.world().objects(node);
       store.ifPresent(view -> ObjectKind.ALL.forEach(kind -> objects.addAll(view.all(kind))));
     }
     return objects;

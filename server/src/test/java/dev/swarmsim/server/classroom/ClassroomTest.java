@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.session.SessionHeader;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.stored.Build;
@@ -64,7 +64,7 @@ class ClassroomTest {
         new ClassroomServer(
             2,
             List.of(start("three", 3), start("five", 5)),
-            Orchestrators.parser(),
+            ScenarioRunner.reader(),
             ListenOptions.free(),
             ClassStore.none(),
             probe,
@@ -303,7 +303,7 @@ class ClassroomTest {
         """
             .formatted(name, managers);
     ScenarioSpec scenario =
-        Orchestrators.parser().read(Files.writeString(directory.resolve(name + ".yaml"), text));
+        ScenarioRunner.reader().read(Files.writeString(directory.resolve(name + ".yaml"), text));
     return new StartingPoint(
         name,
         name,

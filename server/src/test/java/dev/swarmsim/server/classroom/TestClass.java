@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.session.SessionHeader;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import java.net.URI;
@@ -49,8 +49,8 @@ record TestClass(ClassroomServer server, ClassStore store) implements AutoClosea
   }
 
   static TestClass open(int seats, ClassStore store, String source) throws Exception {
-    ScenarioParser reader = Orchestrators.parser();
-    LessonScript lesson = LessonReader.read("test", source, reader);
+    ScenarioReader reader = ScenarioRunner.reader();
+    Lesson lesson = LessonReader.read("test", source, reader);
     var header =
         new SessionHeader(
             Long.getLong("swarmsim.seed", 42),

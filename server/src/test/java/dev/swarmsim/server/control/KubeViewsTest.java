@@ -8,9 +8,10 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
@@ -26,14 +27,14 @@ import org.junit.jupiter.api.Test;
 class KubeViewsTest {
   private static final long SECOND = 1_000_000_000;
 
-  private SimStage stage;
+  private WorldStage stage;
   private LiveWorld world;
   private ControlViews views;
 
   @BeforeEach
   void deployAndLoseAWorker() throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "views.yaml",
                 """
@@ -48,7 +49,7 @@ class KubeViewsTest {
                   - {at: 10s, kill: cp3, process: etcd}
                   - {at: 80s, on: cp1, kubectl: run solo --image redis}
                 """);
-    stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 3600 * SECOND);
+    stage = Orchestrators.open(scenario, RunOptions.DEFAULT, 3600 * SECOND);
     world = new LiveWorld(stage, 0, true, new ThreadedHost());
     stage.schedule(scenario.steps());
     stage.runFor(90 * SECOND);

@@ -14,12 +14,12 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.RecordingHandler;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +29,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,13 +46,12 @@ class KubeApiTest {
   @BeforeAll
   static void serve() throws ScenarioException {
     ScenarioSpec scenario =
-        new ScenarioReader(List.of(), line -> Optional.empty())
-            .parser()
+        ScenarioReader.ofSyntax(OrchestratorProfile.SWARM)
             .read("kube.yaml", "{scenario: 1, name: kube, cluster: {managers: 1, workers: 1}}");
     world =
         new LiveWorld(
             Orchestrators.open(
-                scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT, 0),
+                scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT, 0),
             10,
             true,
             new ThreadedHost());

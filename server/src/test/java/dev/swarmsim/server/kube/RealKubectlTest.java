@@ -14,11 +14,12 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.RecordingHandler;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
@@ -61,7 +62,7 @@ class RealKubectlTest {
   @TempDir private Path home;
   private final List<Executable> comparisons = new ArrayList<>();
   private final HttpServer server = new HttpServer(Limits.DEFAULT);
-  private SimStage stage;
+  private WorldStage stage;
   private LiveWorld world;
   private ScenarioSpec scenario;
   private KubectlRecording recording;
@@ -75,10 +76,10 @@ class RealKubectlTest {
         installed || !KubectlRecording.REQUESTED, "recording needs kubectl 1.34 on the PATH");
     assumeTrue(installed, "kubectl 1.34 is not installed");
     scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read("kube.yaml", "{scenario: 1, name: kube, cluster: {managers: 3, workers: 2}}");
     stage =
-        Orchestrators.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT, 0);
+        Orchestrators.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT, 0);
     world = new LiveWorld(stage, 0, true, new ThreadedHost());
     world.start(System::nanoTime);
     var urls = new LinkedHashMap<String, String>();
@@ -149,7 +150,7 @@ class RealKubectlTest {
   @Test
   void errorsWithoutAQuorumAreTheSame()
       throws IOException, InterruptedException, ScenarioException {
-    Step crash = Orchestrators.parser().step(scenario.cluster(), "{crash: [m2, m3]}", "crash", 0);
+    Step crash = ScenarioRunner.reader().step(scenario.cluster(), "{crash: [m2, m3]}", "crash", 0);
     world.enter(same -> stage.actStrictly(crash)).join();
     compareLines("no-quorum", false);
   }

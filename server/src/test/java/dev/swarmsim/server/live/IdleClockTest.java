@@ -3,9 +3,10 @@ package dev.swarmsim.server.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,9 +18,10 @@ class IdleClockTest {
   @Test
   void worldWithoutEventsKeepsTime() throws ScenarioException {
     var scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read("idle", "{scenario: 1, name: idle, cluster: {managers: 0, spare: 1}}");
-    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(scenario.seed()), 0);
+    WorldStage stage =
+        Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(scenario.seed()), 0);
     stage.runFor(HOUR);
     long start = stage.nowNanos();
     var real = new AtomicLong();
@@ -28,7 +30,7 @@ class IdleClockTest {
 
       real.set(HOUR);
 
-      assertEquals(start + HOUR, world.enter(SimStage::nowNanos).join());
+      assertEquals(start + HOUR, world.enter(WorldStage::nowNanos).join());
     }
   }
 }

@@ -2,9 +2,10 @@ package dev.swarmsim.server.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -25,7 +26,7 @@ class LiveTaskTest {
   void expectationIsOpenUntilItsSpanEnds(String condition, int seconds, String state)
       throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "played",
                 """
@@ -35,9 +36,9 @@ class LiveTaskTest {
                 expect: {always: [{from: 10s, to: 20s, that: %s}]}
                 """
                     .formatted(condition));
-    SimStage stage =
-        SimStage.open(
-            Orchestrators.plugin(scenario.orchestrator()), scenario, RunSettings.DEFAULT, 0);
+    WorldStage stage =
+        WorldStage.open(
+            Orchestrators.plugin(scenario.orchestrator()), scenario, RunOptions.DEFAULT, 0);
     var task = new LiveTask(stage);
 
     stage.runTo(TimeUnit.SECONDS.toNanos(seconds));

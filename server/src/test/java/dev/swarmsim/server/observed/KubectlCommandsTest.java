@@ -8,8 +8,8 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.server.EndpointName;
 import dev.swarmsim.server.kube.KubeApiObserver;
 import dev.swarmsim.server.kube.KubectlCommands;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import java.util.Optional;
@@ -111,7 +111,7 @@ class KubectlCommandsTest {
     roundTrip("DELETE" + path, "json", "{}");
   }
 
-  private static List<String> pods(SimStage stage) {
+  private static List<String> pods(WorldStage stage) {
     return KubeCluster.of(stage.cluster()).software().objects().in(ApiKind.POD, "default").stream()
         .map(Tree::name)
         .toList();

@@ -10,10 +10,11 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -33,8 +34,8 @@ final class TranslatedWorlds {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-  final SimStage served;
-  final SimStage scripted;
+  final WorldStage served;
+  final WorldStage scripted;
   private final String node;
   private final HttpHandler api;
   private final ClientCommands translator;
@@ -42,15 +43,15 @@ final class TranslatedWorlds {
   TranslatedWorlds(
       String cluster,
       UnaryOperator<String> endpoint,
-      Function<SimStage, ClientCommands> translators)
+      Function<WorldStage, ClientCommands> translators)
       throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser().read("test", "{scenario: 1, name: test, cluster: " + cluster + "}");
-    served = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
-    scripted = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
+        ScenarioRunner.reader().read("test", "{scenario: 1, name: test, cluster: " + cluster + "}");
+    served = Orchestrators.open(scenario, RunOptions.DEFAULT, 0);
+    scripted = Orchestrators.open(scenario, RunOptions.DEFAULT, 0);
     node = served.names().getFirst();
     api =
-        EngineServer.handlers(scenario.cluster(), Orchestrators.parser())
+        EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader())
             .apply(new LiveWorld(served, 0, false, new ThreadedHost()), endpoint.apply(node));
     translator = translators.apply(served);
   }
@@ -95,7 +96,7 @@ final class TranslatedWorlds {
     return send(requestLine, "json", yaml);
   }
 
-  void assertEqualObjects(Function<SimStage, ApiObserver> observers) {
+  void assertEqualObjects(Function<WorldStage, ApiObserver> observers) {
     var requested = new ArrayList<>(observers.apply(served).objects());
     var commanded = new ArrayList<>(observers.apply(scripted).objects());
     requested.removeIf(commanded::remove);

@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.expression.Facts;
@@ -81,7 +82,7 @@ class RandomSessionsTest {
     private final List<String> leaders = new ArrayList<>();
     private final List<Long> changesNanos = new ArrayList<>();
 
-    Outcome(SimStage stage, long bootNanos, long fromNanos) {
+    Outcome(WorldStage stage, long bootNanos, long fromNanos) {
       stage.afterEachEvent(() -> {
         if (stage.nowNanos() - bootNanos > fromNanos
             && stage.nextNanos() - stage.nowNanos() > SETTLED_NANOS) {
@@ -122,7 +123,7 @@ class RandomSessionsTest {
   private static void compare(String cluster, List<String> commands, long seed)
       throws ScenarioException {
     var session = new TypedSession(cluster, seed);
-    SimStage served = session.world.cluster();
+    WorldStage served = session.world.cluster();
     long bootNanos = served.beganNanos() - served.cluster().bootLeadNanos();
     long fromNanos = served.nowNanos() - bootNanos;
     var seen = new Outcome(served, bootNanos, fromNanos);
@@ -135,7 +136,7 @@ class RandomSessionsTest {
     ScenarioRun run =
         ScenarioRun.open(
             scenario.but().endsNanos(Math.max(endNanos, scenario.endsNanos())).build(),
-            RunSettings.DEFAULT);
+            RunOptions.DEFAULT);
     var played = new Outcome(run.stage(), 0, fromNanos);
     while (run.nextNanos().orElse(Long.MAX_VALUE) <= endNanos) {
       run.step();
@@ -151,12 +152,12 @@ class RandomSessionsTest {
           text);
     }
     assertEquals(placement(served), placement(run.stage()), text);
-    assertTrue(ScenarioRun.run(scenario, RunSettings.DEFAULT).held(), text);
+    assertTrue(ScenarioRunner.run(scenario, RunOptions.DEFAULT).held(), text);
   }
 
   private static void typeAtRandom(
       TypedSession session, List<String> commands, SplittableRandom random) {
-    SimStage served = session.world.cluster();
+    WorldStage served = session.world.cluster();
     served.runFor(random.nextLong(3, 9) * TypedSession.SECOND);
     int count = random.nextInt(3, 13);
     for (int i = 0; i < count; i++) {
@@ -174,7 +175,7 @@ class RandomSessionsTest {
         3 * TypedSession.SECOND - (served.nowNanos() - served.beganNanos()) % TypedSession.SECOND);
   }
 
-  private static List<String> placement(SimStage stage) {
+  private static List<String> placement(WorldStage stage) {
     var counts = new ArrayList<String>();
     for (String node : stage.names()) {
       for (String workload : List.of("web", "agent", "single")) {

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.server.http.HttpRequest;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -131,7 +131,7 @@ class SavedPrivacyTest {
     ScenarioSpec saved = TypedSession.PARSER.read("saved", file);
     assertEquals(
         TypedSession.PARSER.read("whole", whole).steps().size(), saved.steps().size(), file);
-    assertTrue(ScenarioRun.run(saved, RunSettings.DEFAULT).held(), file);
+    assertTrue(ScenarioRunner.run(saved, RunOptions.DEFAULT).held(), file);
     return file;
   }
 

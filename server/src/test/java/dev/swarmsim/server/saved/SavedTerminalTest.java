@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +35,7 @@ class SavedTerminalTest {
   /** Returns the actions of a saved scenario, which must pass. */
   private static List<String> actions(SavedScenario saved) throws ScenarioException {
     ScenarioSpec scenario = PARSER.read("saved.yaml", saved.text());
-    assertTrue(ScenarioRun.run(scenario, RunSettings.DEFAULT).held(), saved.text());
+    assertTrue(ScenarioRunner.run(scenario, RunOptions.DEFAULT).held(), saved.text());
     return scenario.steps().stream()
         .map(Step::action)
         .map(action ->

@@ -4,14 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -41,11 +40,11 @@ class SecretFreeScenarioTest {
   }
 
   private static ScenarioSpec read(String yaml) throws ScenarioException {
-    return Orchestrators.parser().read("test", "scenario: 1\nname: test\n" + yaml);
+    return ScenarioRunner.reader().read("test", "scenario: 1\nname: test\n" + yaml);
   }
 
   private static List<CheckResult.Outcome> outcomes(ScenarioSpec scenario) {
-    return ScenarioRun.run(scenario, RunSettings.DEFAULT).checks().stream()
+    return ScenarioRunner.run(scenario, RunOptions.DEFAULT).checks().stream()
         .map(CheckResult::outcome)
         .toList();
   }
@@ -53,11 +52,11 @@ class SecretFreeScenarioTest {
   /** Returns the text without secrets, after checking that its one failure is the same. */
   private static String hidden(ScenarioSpec scenario) throws ScenarioException {
     String text =
-        ScenarioWriter.write(SecretFreeScenario.of(scenario, RunSettings.DEFAULT).orElseThrow());
+        ScenarioWriter.write(SecretFreeScenario.of(scenario, RunOptions.DEFAULT).orElseThrow());
 
     List<CheckResult.Outcome> expected = outcomes(scenario);
     assertEquals(1, Collections.frequency(expected, CheckResult.Outcome.BROKEN));
-    assertEquals(expected, outcomes(Orchestrators.parser().read("hidden", text)), text);
+    assertEquals(expected, outcomes(ScenarioRunner.reader().read("hidden", text)), text);
     assertFalse(text.contains("otter") || text.contains("b3R0ZX"), text);
     return text;
   }
@@ -67,7 +66,7 @@ class SecretFreeScenarioTest {
     ScenarioSpec scenario =
         read("cluster: {managers: 1}\nsteps: [{at: 2s, shell: docker run -d -e MODE=fast nginx}]");
 
-    assertEquals(Optional.of(scenario), SecretFreeScenario.of(scenario, RunSettings.DEFAULT));
+    assertEquals(Optional.of(scenario), SecretFreeScenario.of(scenario, RunOptions.DEFAULT));
   }
 
   @ParameterizedTest
@@ -121,7 +120,7 @@ class SecretFreeScenarioTest {
   void failureThatNeedsTheRealValueHasNoScenario() throws ScenarioException {
     ScenarioSpec scenario = scenario("{at: 5s, shell: cat pw, lacks: otter}");
 
-    assertEquals(Optional.empty(), SecretFreeScenario.of(scenario, RunSettings.DEFAULT));
+    assertEquals(Optional.empty(), SecretFreeScenario.of(scenario, RunOptions.DEFAULT));
   }
 
   @Test
@@ -184,7 +183,7 @@ class SecretFreeScenarioTest {
                 labels: [traefik.http.routers.a.rule=Host(`shop.example.com`), zone=eu-west-1a]
             """);
 
-    assertEquals(Optional.of(scenario), SecretFreeScenario.of(scenario, RunSettings.DEFAULT));
+    assertEquals(Optional.of(scenario), SecretFreeScenario.of(scenario, RunOptions.DEFAULT));
   }
 
   @Test

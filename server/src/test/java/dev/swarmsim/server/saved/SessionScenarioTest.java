@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class SessionScenarioTest {
   }
 
   private static boolean passes(String text) throws ScenarioException {
-    return ScenarioRun.run(TypedSession.PARSER.read("saved.yaml", text), RunSettings.DEFAULT)
+    return ScenarioRunner.run(TypedSession.PARSER.read("saved.yaml", text), RunOptions.DEFAULT)
         .held();
   }
 

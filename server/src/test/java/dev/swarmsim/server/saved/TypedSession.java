@@ -6,12 +6,12 @@ import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.stored.Build;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 /** A session whose input and time a test supplies. */
 final class TypedSession {
   static final long SECOND = 1_000_000_000;
-  static final ScenarioParser PARSER = Orchestrators.parser();
+  static final ScenarioReader PARSER = ScenarioRunner.reader();
   static final String SWARM = "managers: 3, workers: 2";
   static final String KUBERNETES = "orchestrator: kubernetes, managers: 3, workers: 2";
 
@@ -49,7 +49,7 @@ final class TypedSession {
         SessionWorld.open(
             header,
             scenario,
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             EngineServer.handlers(scenario.cluster(), PARSER),
             Journal.NONE,
             true,

@@ -3,7 +3,7 @@ package dev.swarmsim.server.sweep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.text.json.Json;
@@ -36,7 +36,7 @@ final class SteppedCluster implements AutoCloseable {
             .formatted(layout, Json.compact(files), steps);
     cluster =
         new SweptCluster(
-            Orchestrators.parser().read("test", yaml),
+            ScenarioRunner.reader().read("test", yaml),
             new Build("test", "test", "test"),
             directory,
             new HashMap<>());

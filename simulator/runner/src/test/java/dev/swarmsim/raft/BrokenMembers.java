@@ -2,7 +2,7 @@ package dev.swarmsim.raft;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.raft.quorum.VoteResult;
-import dev.swarmsim.simulator.world.MemberFactory;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import java.util.Optional;
 
 /** Raft members with one safety rule broken each, to see that the checks notice. */
@@ -10,7 +10,7 @@ public final class BrokenMembers {
   private BrokenMembers() {}
 
   /** They grant every vote request, any number of times. */
-  public static MemberFactory votingTwice() {
+  public static RaftMembers votingTwice() {
     return with(
         new SafetyRules() {
           @Override
@@ -21,7 +21,7 @@ public final class BrokenMembers {
   }
 
   /** They vote for candidates whose logs are behind their own. */
-  public static MemberFactory votingForStaleLogs() {
+  public static RaftMembers votingForStaleLogs() {
     return with(
         new SafetyRules() {
           @Override
@@ -32,7 +32,7 @@ public final class BrokenMembers {
   }
 
   /** As leaders they commit entries of older terms by counting who has them. */
-  public static MemberFactory countingOldTerms() {
+  public static RaftMembers countingOldTerms() {
     return with(
         new SafetyRules() {
           @Override
@@ -43,7 +43,7 @@ public final class BrokenMembers {
   }
 
   /** They reply before their write is durable. */
-  public static MemberFactory promisingTooEarly() {
+  public static RaftMembers promisingTooEarly() {
     return with(
         new SafetyRules() {
           @Override
@@ -54,7 +54,7 @@ public final class BrokenMembers {
   }
 
   /** They truncate their logs at every append, whether or not it conflicts. */
-  public static MemberFactory truncatingAlways() {
+  public static RaftMembers truncatingAlways() {
     return with(
         new SafetyRules() {
           @Override
@@ -65,7 +65,7 @@ public final class BrokenMembers {
   }
 
   /** They accept entries without checking the previous entry. */
-  public static MemberFactory attachingAnywhere() {
+  public static RaftMembers attachingAnywhere() {
     return with(
         new SafetyRules() {
           @Override
@@ -76,7 +76,7 @@ public final class BrokenMembers {
   }
 
   /** They act upon messages of older terms. */
-  public static MemberFactory hearingOldTerms() {
+  public static RaftMembers hearingOldTerms() {
     return with(
         new SafetyRules() {
           @Override
@@ -87,7 +87,7 @@ public final class BrokenMembers {
   }
 
   /** As leaders they count themselves for what is not on their disks yet. */
-  public static MemberFactory countingUnwritten() {
+  public static RaftMembers countingUnwritten() {
     return with(
         new SafetyRules() {
           @Override
@@ -98,7 +98,7 @@ public final class BrokenMembers {
   }
 
   /** As followers they commit up to the leader's commit index, beyond the matched entries. */
-  public static MemberFactory committingAhead() {
+  public static RaftMembers committingAhead() {
     return with(
         new SafetyRules() {
           @Override
@@ -109,7 +109,7 @@ public final class BrokenMembers {
   }
 
   /** They change the membership before the last change, or anything of their term, is committed. */
-  public static MemberFactory changingHastily() {
+  public static RaftMembers changingHastily() {
     return with(
         new SafetyRules() {
           @Override
@@ -120,7 +120,7 @@ public final class BrokenMembers {
   }
 
   /** As leaders, they never step down without quorum contact. */
-  public static MemberFactory neverSteppingDown() {
+  public static RaftMembers neverSteppingDown() {
     return with(
         new SafetyRules() {
           @Override
@@ -131,7 +131,7 @@ public final class BrokenMembers {
   }
 
   /** As leaders they commit what a single member has. */
-  public static MemberFactory committingWithoutQuorum() {
+  public static RaftMembers committingWithoutQuorum() {
     return with(
         new SafetyRules() {
           @Override
@@ -145,7 +145,7 @@ public final class BrokenMembers {
         });
   }
 
-  private static MemberFactory with(SafetyRules rules) {
+  private static RaftMembers with(SafetyRules rules) {
     return (id, config, durable, random, nowNanos) ->
         new RaftNode(id, config, durable, random, nowNanos, rules);
   }

@@ -2,7 +2,7 @@ package dev.swarmsim.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.world.MemberFactory;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +43,7 @@ class FigureEightTest {
   }
 
   /** Up to (c): the leader of term 4 has spread the entry of term 2, not yet its own. */
-  private static ScriptedGroup figure8(MemberFactory factory) {
+  private static ScriptedGroup figure8(RaftMembers factory) {
     var group = new ScriptedGroup(5, factory);
     group.start(1, 1, 2);
     group.start(2, 1);

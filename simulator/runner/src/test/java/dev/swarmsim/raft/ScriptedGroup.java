@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.Violation;
-import dev.swarmsim.simulator.world.MemberFactory;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ final class ScriptedGroup {
   record Envelope(int from, int to, Message message) {}
 
   private final int size;
-  private final MemberFactory factory;
+  private final RaftMembers factory;
   private final TreeMap<Integer, RaftNode> nodes = new TreeMap<>();
   private final ArrayDeque<Envelope> network = new ArrayDeque<>();
   private final List<Violation> breaches = new ArrayList<>();
@@ -33,7 +33,7 @@ final class ScriptedGroup {
   private Predicate<Envelope> lost = envelope -> false;
   private long nowNanos;
 
-  ScriptedGroup(int size, MemberFactory factory) {
+  ScriptedGroup(int size, RaftMembers factory) {
     this.size = size;
     this.factory = factory;
   }

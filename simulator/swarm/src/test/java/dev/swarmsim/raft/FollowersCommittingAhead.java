@@ -1,13 +1,13 @@
 package dev.swarmsim.raft;
 
-import dev.swarmsim.simulator.world.MemberFactory;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 
 /** Raft members that commit as far as their leader, whether or not a request covers it. */
 public final class FollowersCommittingAhead {
   private FollowersCommittingAhead() {}
 
   /** Returns the factory of such members. */
-  public static MemberFactory make() {
+  public static RaftMembers make() {
     var rules =
         new SafetyRules() {
           @Override

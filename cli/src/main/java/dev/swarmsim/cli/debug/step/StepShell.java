@@ -3,10 +3,10 @@ package dev.swarmsim.cli.debug.step;
 import dev.swarmsim.cli.report.LogCondenser;
 import dev.swarmsim.cli.report.LogPrinter;
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.record.RunStepper;
 import dev.swarmsim.simulator.record.TraceRecord;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.Suggestions;
@@ -76,7 +76,7 @@ public final class StepShell {
    * @param realNanos wall clock for timing backward steps, which rerun the scenario
    */
   public StepShell(
-      ScenarioSpec scenario, RunSettings options, Consumer<String> lines, LongSupplier realNanos) {
+      ScenarioSpec scenario, RunOptions options, Consumer<String> lines, LongSupplier realNanos) {
     this.lines = lines;
     this.realNanos = realNanos;
     int width = scenario.cluster().names().stream().mapToInt(String::length).max().orElse(0);

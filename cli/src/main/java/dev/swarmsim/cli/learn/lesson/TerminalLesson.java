@@ -1,10 +1,8 @@
 package dev.swarmsim.cli.learn.lesson;
 
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonStep;
-import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.lesson.play.Evidence;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRemark;
@@ -12,12 +10,13 @@ import dev.swarmsim.simulator.lesson.play.Mistake;
 import dev.swarmsim.simulator.lesson.play.Rewind;
 import dev.swarmsim.simulator.lesson.play.StepResult;
 import dev.swarmsim.simulator.report.DiagramLayer;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.TypedStep;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class TerminalLesson {
   private static final long ATTEMPT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Sitting sitting;
-  private final ScenarioParser reader;
+  private final ScenarioReader reader;
   private final Paint paint;
   private final Screen screen;
   private final Pager pager;
@@ -60,7 +59,7 @@ public final class TerminalLesson {
   /**
    * @param reader parses the commands that the learner types
    */
-  public TerminalLesson(Sitting sitting, ScenarioParser reader, Paint paint, Pager pager) {
+  public TerminalLesson(Sitting sitting, ScenarioReader reader, Paint paint, Pager pager) {
     this.sitting = sitting;
     this.reader = reader;
     this.paint = paint;
@@ -126,7 +125,7 @@ public final class TerminalLesson {
   }
 
   private void step() {
-    ScriptStep step = play().step();
+    LessonStep step = play().step();
     evidenceShown = 0;
     stopsShown = 0;
     pager.print(
@@ -144,13 +143,13 @@ public final class TerminalLesson {
     }
     play().files().stream().map(screen::evidence).forEach(pager::print);
     if (play().phase() == LessonPlay.Phase.CHOOSE) {
-      List<String> choices = step.choices().stream().map(ScriptStep.Choice::text).toList();
+      List<String> choices = step.choices().stream().map(LessonStep.Choice::text).toList();
       int index = pick("Choose:", choices, "takes the first").orElse(0);
       pager.print(screen.prose("Chosen: " + choices.get(index)));
       sitting.move(play -> play.choose(index));
     }
     if (play().phase() == LessonPlay.Phase.GUESS) {
-      List<String> options = step.options().stream().map(ScriptStep.Option::text).toList();
+      List<String> options = step.options().stream().map(LessonStep.Option::text).toList();
       OptionalInt index = pick(play().texts().ask(), options, "skips the guess");
       sitting.move(play -> play.guess(index));
     }
@@ -233,7 +232,7 @@ public final class TerminalLesson {
   }
 
   private Optional<Step> parse(String line) {
-    SimStage stage = play().stage();
+    WorldStage stage = play().stage();
     try {
       return Optional.of(
           reader.step(
@@ -253,10 +252,10 @@ public final class TerminalLesson {
 
   /** Returns where the task's own commands run, or else the leader or any running machine. */
   private String dockerNode() {
-    SimStage stage = play().stage();
+    WorldStage stage = play().stage();
     return play().solution().stream()
         .flatMap(step ->
-            step.action() instanceof Action.Docker docker
+            step.action() instanceof Action.Command docker && docker.isDocker()
                 ? Stream.of(docker.on().toString())
                 : Stream.empty())
         .findFirst()
@@ -269,7 +268,7 @@ public final class TerminalLesson {
     int shown = play().evidence().size();
     sitting.move(play -> {
       play.attempt(typed);
-      SimStage stage = play.stage();
+      WorldStage stage = play.stage();
       while (play.evidence().size() == shown) {
         stage.runTo(stage.nextNanos());
       }
@@ -344,7 +343,7 @@ public final class TerminalLesson {
   }
 
   private List<String> verdict(StepResult result, int right) {
-    List<ScriptStep.Option> options = play().step().options();
+    List<LessonStep.Option> options = play().step().options();
     String text = options.get(right).text();
     if (play().guessed().isEmpty()) {
       return screen.prose("Result: " + text, paint::strong);
@@ -360,7 +359,7 @@ public final class TerminalLesson {
   }
 
   private void summary(String program) {
-    LessonScript lesson = play().lesson();
+    Lesson lesson = play().lesson();
     pager.print(
         screen.heading(
             lesson.remember().isEmpty() ? "The end" : "What to remember",

@@ -1,25 +1,25 @@
 package dev.swarmsim.cli.operate.advice;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.stream.Collectors;
 
 /**
  * Records a run for the player, without the variables, arguments and output of its docker commands.
  * Only the events that are passed on here can enter the page.
  */
-final class RedactedDiagram implements ClusterObserver {
+final class RedactedDiagram implements Observer {
 
   private final DiagramRecorder diagram = new DiagramRecorder(0);
 
@@ -28,7 +28,7 @@ final class RedactedDiagram implements ClusterObserver {
   /** Runs a scenario and returns its recording as JSON. */
   static String record(ScenarioSpec run) {
     var redacted = new RedactedDiagram();
-    ScenarioRun.run(run, RunSettings.DEFAULT.watchedBy(redacted));
+    ScenarioRunner.run(run, RunOptions.DEFAULT.watchedBy(redacted));
     return redacted.diagram.json();
   }
 

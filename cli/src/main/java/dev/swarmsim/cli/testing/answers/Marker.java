@@ -1,14 +1,14 @@
 package dev.swarmsim.cli.testing.answers;
 
 import dev.swarmsim.cli.input.ScenarioLink;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.exercise.ExerciseMatch;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import dev.swarmsim.simulator.verdict.ExerciseVerdict;
@@ -42,9 +42,9 @@ final class Marker {
 
   private final ScenarioSpec scenario;
   private final Exercise exercise;
-  private final ScenarioParser parser;
+  private final ScenarioReader parser;
 
-  Marker(ScenarioSpec scenario, ScenarioParser parser) {
+  Marker(ScenarioSpec scenario, ScenarioReader parser) {
     this.scenario = scenario;
     this.exercise = scenario.exercise().orElseThrow();
     this.parser = parser;
@@ -111,7 +111,7 @@ final class Marker {
   private Mark play(
       Exercise.Answer answer, ScenarioLink link, ExerciseMatch match, BooleanSupplier givesUp) {
     ScenarioSpec answered = scenario.with(exercise.answeredBy(answer));
-    ScenarioRun run = ScenarioRun.open(answered, RunSettings.DEFAULT);
+    ScenarioRun run = ScenarioRun.open(answered, RunOptions.DEFAULT);
     Optional<String> hash = Optional.empty();
     do {
       if (hash.isEmpty() && run.stage().nextNanos() > answer.untilNanos()) {

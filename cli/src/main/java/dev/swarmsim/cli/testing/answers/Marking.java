@@ -8,7 +8,7 @@ import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.Prose;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ public final class Marking {
    * @param clock the real clock, in nanoseconds
    */
   public Marking(
-      ScenarioSpec scenario, ScenarioParser parser, CliContext context, LongSupplier clock) {
+      ScenarioSpec scenario, ScenarioReader parser, CliContext context, LongSupplier clock) {
     this.scenario = scenario;
     this.marker = new Marker(scenario, parser);
     this.context = context;

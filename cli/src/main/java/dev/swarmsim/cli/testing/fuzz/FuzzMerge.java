@@ -5,6 +5,7 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.report.CampaignReport;
 import dev.swarmsim.cli.text.IoErrorText;
+import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
@@ -13,7 +14,6 @@ import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.campaign.ShardPlan;
 import dev.swarmsim.simulator.campaign.ShardStatus;
-import dev.swarmsim.simulator.campaign.TestedRun;
 import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -91,10 +91,10 @@ final class FuzzMerge {
     }
 
     @Override
-    public void run(TestedRun run, Build build) {
+    public void run(CampaignRun run, Build build) {
       runs++;
       if (seen.add(run.result().scenario(), run.result().seed())) {
-        tally.addTested(run);
+        tally.add(run);
         stored.add(build, 1);
       }
     }

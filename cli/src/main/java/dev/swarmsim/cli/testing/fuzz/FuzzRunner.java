@@ -8,6 +8,7 @@ import dev.swarmsim.cli.input.ScenarioLoader;
 import dev.swarmsim.cli.report.CampaignReport;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.simulator.campaign.Campaign;
+import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.CampaignStopReason;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
 import dev.swarmsim.simulator.campaign.LogHeader;
@@ -16,8 +17,7 @@ import dev.swarmsim.simulator.campaign.SeededScenario;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.ShardCoverage;
 import dev.swarmsim.simulator.campaign.StopRules;
-import dev.swarmsim.simulator.campaign.TestedRun;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeedRange;
@@ -92,7 +92,7 @@ final class FuzzRunner {
             scenarios.stream().map(this::seeded).toList(),
             plan.shard(),
             new StopRules(plan.timeNanos(), plan.failures(), this::interrupted),
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             progress.nanoClock());
     long began = progress.nanoClock().getAsLong();
     CampaignStopReason ending =
@@ -182,7 +182,7 @@ final class FuzzRunner {
             play(
                 campaign,
                 run -> {
-                  TestedRun hidden = results.hide(run);
+                  CampaignRun hidden = results.hide(run);
                   save(
                       file,
                       () -> {
@@ -215,9 +215,9 @@ final class FuzzRunner {
     }
 
     @Override
-    public void run(TestedRun run, Build build) {
+    public void run(CampaignRun run, Build build) {
       if (campaign.skip(run.result())) {
-        tally.addTested(run);
+        tally.add(run);
         stored.add(build, 1);
       }
     }
@@ -244,7 +244,7 @@ final class FuzzRunner {
   /**
    * @param keep saves a run, and returns it as it was saved
    */
-  private CampaignStopReason play(Campaign campaign, UnaryOperator<TestedRun> keep) {
+  private CampaignStopReason play(Campaign campaign, UnaryOperator<CampaignRun> keep) {
     progress.start(campaign.size(), plan.timeNanos());
     ExecutorService threads = Executors.newFixedThreadPool(plan.jobs());
     try {
@@ -252,9 +252,9 @@ final class FuzzRunner {
           threads,
           plan.jobs(),
           ended -> {
-            TestedRun run = keep.apply(ended);
-            tally.addTested(run);
-            fresh.addTested(run);
+            CampaignRun run = keep.apply(ended);
+            tally.add(run);
+            fresh.add(run);
             progress.ran(tally, fresh);
           });
     } catch (InterruptedException stopped) {

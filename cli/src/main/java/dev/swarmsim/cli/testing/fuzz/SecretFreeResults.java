@@ -3,9 +3,9 @@ package dev.swarmsim.cli.testing.fuzz;
 import dev.swarmsim.server.observed.RecordingSecrets;
 import dev.swarmsim.server.observed.Replacements;
 import dev.swarmsim.server.saved.SecretFreeScenario;
+import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.RunRecord;
-import dev.swarmsim.simulator.campaign.TestedRun;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class SecretFreeResults {
   }
 
   /** Returns a run whose texts, which may quote commands and their output, have no secrets. */
-  TestedRun hide(TestedRun run) {
+  CampaignRun hide(CampaignRun run) {
     RunRecord result = run.result();
     Replacements secrets = byScenario.get(result.scenario());
     if (secrets.placeholders().isEmpty()) {
@@ -37,7 +37,7 @@ final class SecretFreeResults {
 
     var untested = new TreeMap<String, String>();
     run.untested().forEach((check, why) -> untested.put(secrets.in(check), secrets.in(why)));
-    return new TestedRun(
+    return new CampaignRun(
         new RunRecord(
             result.scenario(),
             result.seed(),

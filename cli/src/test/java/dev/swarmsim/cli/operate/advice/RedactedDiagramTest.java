@@ -4,12 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,9 +31,9 @@ class RedactedDiagramTest {
 
   @Test
   void noValueEntersThroughCommandsOutputOrLogEntries() throws ScenarioException {
-    ScenarioSpec run = Orchestrators.parser().read("private", RUN);
+    ScenarioSpec run = ScenarioRunner.reader().read("private", RUN);
     var open = new DiagramRecorder(0);
-    var _ = ScenarioRun.run(run, RunSettings.DEFAULT.watchedBy(open));
+    var _ = ScenarioRunner.run(run, RunOptions.DEFAULT.watchedBy(open));
 
     String redacted = RedactedDiagram.record(run);
 

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.cli.input.ScenarioLink;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -256,7 +256,7 @@ class MarkingTest {
 
   @Test
   void anEndlessAnswerIsStopped() throws ScenarioException {
-    ScenarioParser parser = Orchestrators.parser();
+    ScenarioReader parser = ScenarioRunner.reader();
     String endless = link(answer("while true; do docker ps; done", "24h"));
     var events = new AtomicInteger();
 

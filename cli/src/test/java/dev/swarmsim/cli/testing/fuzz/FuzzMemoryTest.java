@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.Main;
 import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.RunRecord;
-import dev.swarmsim.simulator.campaign.TestedRun;
 import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,13 +33,13 @@ class FuzzMemoryTest {
   @Timeout(120)
   void resultsOfManyRunsAreMergedInLittleMemory() throws IOException, InterruptedException {
     Path results = directory.resolve("results.jsonl");
-    var source = LogHeader.Source.of(DefaultCampaign.NAME, DefaultCampaign.spec());
+    var source = LogHeader.Source.of(DefaultCampaign.NAME, DefaultCampaign.scenario());
     var header =
         new LogHeader(
             new Build("1.0", "1a2b3c4", "25"), new TreeMap<>(Map.of(DefaultCampaign.NAME, source)));
     try (ResultLog log = ResultLog.create(results, header)) {
       for (int seed = 0; seed < RUNS; seed++) {
-        log.add(TestedRun.of(held(seed)));
+        log.add(CampaignRun.of(held(seed)));
       }
     }
 

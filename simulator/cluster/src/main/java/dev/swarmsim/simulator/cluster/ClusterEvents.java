@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -23,9 +24,9 @@ import java.util.function.Consumer;
  * the network and of faults arrive by themselves; the plug-in reports the others.
  */
 public final class ClusterEvents {
-  private final List<ClusterObserver> all = new ArrayList<>();
-  private final List<ClusterObserver> ofDeliveries = new ArrayList<>();
-  private final List<ClusterObserver> ofMachines = new ArrayList<>();
+  private final List<Observer> all = new ArrayList<>();
+  private final List<Observer> ofDeliveries = new ArrayList<>();
+  private final List<Observer> ofMachines = new ArrayList<>();
   private SimCluster cluster;
 
   /** Connects it to the cluster that was created with it, before any observer is added. */
@@ -56,17 +57,17 @@ public final class ClusterEvents {
   }
 
   /** Adds an observer for all future events. */
-  public void add(ClusterObserver observer) {
-    if (observer.onlyRecords() || observer.reads(CostlyEvent.RECORD)) {
+  public void add(Observer observer) {
+    if (observer.onlyRecords() || CostlyEvent.RECORD.isOverriddenBy(observer.getClass())) {
       cluster.infrastructure().trace().listen(observer::recorded);
     }
     if (observer.onlyRecords()) {
       return;
     }
-    if (observer.reads(CostlyEvent.DELIVERY)) {
+    if (CostlyEvent.DELIVERY.isOverriddenBy(observer.getClass())) {
       ofDeliveries.add(observer);
     }
-    if (observer.reads(CostlyEvent.WORLD_CHANGE)) {
+    if (CostlyEvent.WORLD_CHANGE.isOverriddenBy(observer.getClass())) {
       ofMachines.add(observer);
     }
     all.add(observer);
@@ -91,83 +92,83 @@ public final class ClusterEvents {
     all.forEach(observer -> observer.logged(line));
   }
 
-  /** See {@link ClusterObserver#commandBegan}. */
+  /** See {@link Observer#commandBegan}. */
   public Consumer<CommandClient.Result> commandBegan(String program, String node, String line) {
     Consumer<CommandClient.Result> ended = result -> {};
-    for (ClusterObserver observer : all) {
+    for (Observer observer : all) {
       ended = ended.andThen(observer.commandBegan(program, node, line));
     }
     return ended;
   }
 
-  /** See {@link ClusterObserver#compared}. */
+  /** See {@link Observer#compared}. */
   public void compared(OutageComparison comparison) {
     all.forEach(observer -> observer.compared(comparison));
   }
 
   public boolean showsTables() {
-    return all.stream().anyMatch(ClusterObserver::showsTables);
+    return all.stream().anyMatch(Observer::showsTables);
   }
 
   public void tabulated(RunTable table) {
     all.forEach(observer -> observer.tabulated(table));
   }
 
-  /** See {@link ClusterObserver#errorAccepted}. */
+  /** See {@link Observer#errorAccepted}. */
   public void errorAccepted(long timeNanos, String node, boolean expected) {
     all.forEach(observer -> observer.errorAccepted(timeNanos, node, expected));
   }
 
-  /** See {@link ClusterObserver#started}. */
+  /** See {@link Observer#started}. */
   public void started(String group, MemberId member, RaftStart start) {
     all.forEach(observer -> observer.started(group, member, start));
   }
 
-  /** See {@link ClusterObserver#stepped}. */
+  /** See {@link Observer#stepped}. */
   public void stepped(String group, RaftStep step) {
     for (int i = 0; i < all.size(); i++) {
       all.get(i).stepped(group, step);
     }
   }
 
-  /** See {@link ClusterObserver#committed}. */
+  /** See {@link Observer#committed}. */
   public void committed(long timeNanos, String node, long index) {
     for (int i = 0; i < all.size(); i++) {
       all.get(i).committed(timeNanos, node, index);
     }
   }
 
-  /** See {@link ClusterObserver#faultBegan}. */
+  /** See {@link Observer#faultBegan}. */
   public void faultBegan(FaultBegan fault) {
     all.forEach(observer -> observer.faultBegan(fault));
   }
 
-  /** See {@link ClusterObserver#faultInjected}. */
+  /** See {@link Observer#faultInjected}. */
   public void faultInjected(FaultInjected fault) {
     all.forEach(observer -> observer.faultInjected(fault));
   }
 
-  /** See {@link ClusterObserver#commandEnded}. */
+  /** See {@link Observer#commandEnded}. */
   public void commandEnded(CommandEnd end) {
     all.forEach(observer -> observer.commandEnded(end));
   }
 
-  /** See {@link ClusterObserver#fileRead}. */
+  /** See {@link Observer#fileRead}. */
   public void fileRead(String path, String text) {
     all.forEach(observer -> observer.fileRead(path, text));
   }
 
-  /** See {@link ClusterObserver#clientEnded}. */
+  /** See {@link Observer#clientEnded}. */
   public void clientEnded(ClientOperation operation) {
     all.forEach(observer -> observer.clientEnded(operation));
   }
 
-  /** See {@link ClusterObserver#checkUntested}. */
+  /** See {@link Observer#checkUntested}. */
   public void checkUntested(UntestedCheck check) {
     all.forEach(observer -> observer.checkUntested(check));
   }
 
-  /** See {@link ClusterObserver#checkFailed}. */
+  /** See {@link Observer#checkFailed}. */
   public void checkFailed(CheckResult check, Optional<Condition> condition) {
     all.forEach(observer -> observer.checkFailed(check, condition));
   }

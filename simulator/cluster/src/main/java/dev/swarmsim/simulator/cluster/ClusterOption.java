@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.simulator.scenario.Capability;
+import java.util.function.Supplier;
 
 /** A setting of a run that only some orchestrators read. The others refuse it. */
 public interface ClusterOption {
@@ -17,6 +18,19 @@ public interface ClusterOption {
           return "--no-cloud";
         }
       };
+
+  /** A check that runs whichever checks the scenario names. */
+  record AddedCheck(Supplier<? extends ClusterCheck> factory) implements ClusterOption {
+    @Override
+    public Capability needs() {
+      return Capability.CUSTOM_CHECKS;
+    }
+
+    @Override
+    public String subject() {
+      return "an option of this run";
+    }
+  }
 
   /** Returns what an orchestrator has if it reads this option. */
   Capability needs();

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.cluster;
 
 import dev.swarmsim.simulator.machine.InfrastructurePlan;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -19,7 +20,7 @@ import java.util.List;
 public record ClusterSetup(
     ScenarioSpec scenario,
     List<NodePlan> machines,
-    RunSettings settings,
+    RunOptions settings,
     List<String> checks,
     boolean explains,
     long beginsNanos,

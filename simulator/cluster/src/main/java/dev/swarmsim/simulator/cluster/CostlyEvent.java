@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.cluster;
 
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.WorldChange;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -7,8 +8,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The events that are too frequent, or too costly to describe, to pass to every {@link
- * ClusterObserver}. It receives only those whose method it overrides.
+ * The events that are too frequent, or too costly to describe, to pass to every {@code Observer}.
+ * It receives only those whose method it overrides.
  */
 public enum CostlyEvent {
   RECORD("recorded", long.class, long.class, String.class, String.class, long.class, long.class),
@@ -20,7 +21,7 @@ public enum CostlyEvent {
         @Override
         protected Set<CostlyEvent> computeValue(Class<?> type) {
           Set<CostlyEvent> read = EnumSet.allOf(CostlyEvent.class);
-          read.removeIf(event -> isEmpty(event.methodOf(type)));
+          read.removeIf(event -> event.methodOf(type).getDeclaringClass() == Observer.class);
           return read;
         }
       };
@@ -43,12 +44,6 @@ public enum CostlyEvent {
   /** Returns whether a class of observers has its own method for this event. */
   public boolean isOverriddenBy(Class<?> observer) {
     return READ.get(observer).contains(this);
-  }
-
-  /** The interfaces of observers declare each method with an empty body. */
-  private static boolean isEmpty(Method method) {
-    return method.getDeclaringClass().isInterface()
-        && method.getDeclaringClass().getName().startsWith("dev.swarmsim.simulator.");
   }
 
   /** In a browser, {@link Class#getMethod} would return the overridden method. */

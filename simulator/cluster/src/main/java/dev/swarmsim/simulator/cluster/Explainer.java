@@ -8,13 +8,14 @@ import dev.swarmsim.simulator.explain.Reasons;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.repair.RepairPlan;
+import dev.swarmsim.simulator.run.Observer;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Observer that provides the output of {@code explain}. It must be added before the cluster boots.
  */
-public final class Explainer implements ClusterObserver {
+public final class Explainer implements Observer {
   /** The subject that selects the voters and their repair, unless a workload has this name. */
   public static final String QUORUM = "quorum";
 

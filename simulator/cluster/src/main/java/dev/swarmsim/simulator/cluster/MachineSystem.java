@@ -32,16 +32,6 @@ public interface MachineSystem {
     return Optional.empty();
   }
 
-  /**
-   * Returns nothing.
-   *
-   * @deprecated never called; use {@link #absent}
-   */
-  @Deprecated
-  default Optional<String> missedBy(String client, List<String> arguments, String errors) {
-    return Optional.empty();
-  }
-
   /** Returns the programs that the orchestrator adds to the shell, by name. */
   Map<String, MachineProgram> programs();
 

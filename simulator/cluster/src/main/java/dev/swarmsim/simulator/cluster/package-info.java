@@ -12,8 +12,8 @@
  * </pre>
  *
  * <p>Start at {@code OrchestratorPlugin}. A cluster is created from a {@code ClusterSetup}, and
- * reports to {@code ClusterEvents}, which each {@code ClusterObserver} receives. The package {@code
- * stage} drives it.
+ * reports to {@code ClusterEvents}, which each {@code Observer} receives. The package {@code stage}
+ * drives it.
  *
  * <p>Internal: not a supported API.
  */

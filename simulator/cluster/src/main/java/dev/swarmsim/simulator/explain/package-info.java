@@ -11,9 +11,6 @@
  * <p>Scenarios match these texts with {@code shows:}; read {@code FirstWording} before rewording
  * one.
  *
- * <p>The deprecated {@code ExplainRecorder} and {@code Explanations} name both orchestrators, so
- * they are in the runner module.
- *
  * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.explain;

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.run;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import java.util.Locale;
 
-/** Thrown when an invariant is violated on a {@link Stage}. */
+/** Thrown when an invariant is violated on a {@link WorldStage}. */
 public final class BrokenInvariantException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final double NANOS = 1e9;

@@ -107,11 +107,6 @@ public final class ContainerFiles {
   }
 
   /** Returns whether a command names a text file, directly or on the {@code PATH}. */
-  public boolean hasScript(String command) {
-    return hasScript(command, "");
-  }
-
-  /** Like {@link #hasScript(String)}, in another working directory. */
   public boolean hasScript(String command, String workingDirectory) {
     ContainerSpec spec = processes.program().configured();
     String directories =

@@ -173,20 +173,6 @@ public final class LocalNetworks {
     return network.getId();
   }
 
-  /**
-   * Creates a local network, and returns its id; empty if it is rejected.
-   *
-   * @deprecated use {@link #create(long, NetworkRequest)}, which gives the reason
-   */
-  @Deprecated
-  public Optional<String> create(long nowNanos, NetworkSpec spec) {
-    try {
-      return Optional.of(create(nowNanos, new NetworkRequest(spec, "", true)));
-    } catch (EngineException rejected) {
-      return Optional.empty();
-    }
-  }
-
   /** Returns the spec with the settings of its configuration network, if it names one. */
   private NetworkSpec withConfiguration(NetworkSpec spec) {
     if (spec.getConfigFrom().isEmpty()) {

@@ -74,8 +74,7 @@ public abstract class LocalEngine implements Engine {
   }
 
   @Override
-  @SuppressWarnings("deprecation")
-  public EngineContainers life() {
+  public EngineContainers lifecycle() {
     return containers;
   }
 

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /** Lists, tags and removes a machine's images (moby, daemon/images/image_delete.go). */
@@ -60,11 +59,6 @@ public final class NodeImages implements EngineImages {
   public Pull pull(String reference) {
     EngineRegistries.ImageTransfer transfer = registries.pull(reference, RegistryLogin.NONE);
     return new Pull(transfer.upToDate(), transfer.refusal(), transfer.done());
-  }
-
-  @Override
-  public CompletableFuture<String> digest(String reference) {
-    return registries.digest(reference, RegistryLogin.NONE);
   }
 
   @Override

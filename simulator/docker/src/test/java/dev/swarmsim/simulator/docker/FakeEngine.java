@@ -169,8 +169,7 @@ final class FakeEngine implements Engine {
   }
 
   @Override
-  @SuppressWarnings("deprecation")
-  public EngineContainers life() {
+  public EngineContainers lifecycle() {
     throw new UnsupportedOperationException("this node has no containers of its own");
   }
 

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.engine;
 import dev.swarmsim.scheduler.model.Task;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -87,10 +86,5 @@ public record ContainerPlan(
   /** Returns a copy with another restart policy and {@code HostConfig}. */
   public ContainerPlan with(Restart otherRestart, Map<String, Object> otherHost) {
     return new ContainerPlan(name, task, networks, otherRestart, autoRemove, config, otherHost);
-  }
-
-  /** Returns the requested networks as the client named them. */
-  public List<String> networkNames() {
-    return List.copyOf(networks.keySet());
   }
 }

@@ -122,17 +122,7 @@ public interface Engine {
   EngineNetworks networks();
 
   /** Returns the container lifecycle operations. */
-  default EngineContainers lifecycle() {
-    return life();
-  }
-
-  /**
-   * The former name of {@link #lifecycle}; implementations still provide this one.
-   *
-   * @deprecated call {@link #lifecycle}
-   */
-  @Deprecated
-  EngineContainers life();
+  EngineContainers lifecycle();
 
   /** Returns the exec operations. */
   EngineExecs execs();

@@ -72,11 +72,6 @@ public interface EngineContainers {
     return CompletableFuture.failedFuture(EngineErrors.noSuchContainer(name));
   }
 
-  /** Removes all stopped containers and returns their ids. */
-  default CompletableFuture<List<String>> prune() {
-    return prune(any -> true);
-  }
-
   /** Removes the stopped containers that match and returns their ids. */
   CompletableFuture<List<String>> prune(Predicate<Container> chosen);
 

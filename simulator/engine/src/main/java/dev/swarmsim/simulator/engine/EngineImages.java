@@ -29,12 +29,6 @@ public interface EngineImages {
    */
   record Pull(boolean here, Optional<EngineException> refusal, CompletableFuture<ImageInfo> done) {}
 
-  /**
-   * Returns the registry's digest of an image, {@code sha256:...}. Fails if the image is unknown or
-   * the registry is unreachable.
-   */
-  CompletableFuture<String> digest(String reference);
-
   /** Adds a tag to a local image. */
   void tag(String source, String target);
 
@@ -55,10 +49,5 @@ public interface EngineImages {
   record Removal(String what, String name) {}
 
   /** Removes unused images: untagged ones, or all of them. */
-  default List<Removal> prune(boolean all) {
-    return prune(all, any -> true);
-  }
-
-  /** Like {@link #prune(boolean)}, for matching images only. */
   List<Removal> prune(boolean all, Predicate<ImageInfo> chosen);
 }

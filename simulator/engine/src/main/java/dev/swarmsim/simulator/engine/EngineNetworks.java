@@ -55,10 +55,5 @@ public interface EngineNetworks {
   CompletableFuture<Void> remove(String reference);
 
   /** Removes all unused networks and returns their names, local ones first. */
-  default CompletableFuture<List<String>> prune() {
-    return prune(any -> true);
-  }
-
-  /** Like {@link #prune()}, for matching networks only. */
   CompletableFuture<List<String>> prune(Predicate<NetworkInfo> chosen);
 }

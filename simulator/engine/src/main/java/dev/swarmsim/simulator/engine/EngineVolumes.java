@@ -43,10 +43,5 @@ public interface EngineVolumes {
    *
    * @param all whether to include named volumes
    */
-  default List<String> prune(boolean all) {
-    return prune(all, any -> true);
-  }
-
-  /** Like {@link #prune(boolean)}, for matching volumes only. */
   List<String> prune(boolean all, Predicate<VolumeInfo> chosen);
 }

@@ -14,13 +14,6 @@ public interface ExecReader {
         public void ended(int exitCode) {}
       };
 
-  /**
-   * Discards all output.
-   *
-   * @deprecated use {@link #DISCARD}
-   */
-  @Deprecated ExecReader NOBODY = DISCARD;
-
   /** Receives output, which may be a partial line. */
   void printed(String text, boolean error);
 

@@ -78,11 +78,6 @@ public record NetworkInfo(Network network, boolean swarm, Optional<Presence> her
     return here.map(Presence::createdAtNanos).orElse(network.getMeta().getCreatedAt());
   }
 
-  /** Returns whether the network has no endpoints on this node. */
-  public boolean isUnused() {
-    return here.map(Presence::attachments).orElse(List.of()).isEmpty();
-  }
-
   /** Returns {@code swarm} or {@code local}. */
   public String scope() {
     return swarm ? "swarm" : "local";

@@ -13,7 +13,6 @@ import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.NaturalOrder;
 import dev.swarmsim.simulator.text.Suggestions;
@@ -297,10 +296,5 @@ public final class SwarmFile implements ImportedCluster {
   @Override
   public String toString() {
     return "swarm of " + plansById.size() + " nodes, captured " + capturedAt();
-  }
-
-  /** Like {@link #of(ScenarioSpec)}. */
-  public static Optional<SwarmFile> of(Scenario scenario) {
-    return of(scenario.toSpec());
   }
 }

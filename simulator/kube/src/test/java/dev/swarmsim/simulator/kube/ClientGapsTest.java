@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.object.Times;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,14 +20,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the clients report beside their output: gaps, and rejections. */
 class ClientGapsTest {
-  private SimStage stage;
+  private WorldStage stage;
 
   @BeforeEach
   void formCluster() throws ScenarioException {
     String scenario =
         "{scenario: 1, name: s, cluster: {orchestrator: kubernetes, managers: 1, workers: 1,"
             + " static-pods: true}}";
-    stage = KubeRun.open(KubeRun.PARSER.read("s", scenario), RunSettings.DEFAULT);
+    stage = KubeRun.open(KubeRun.PARSER.read("s", scenario), RunOptions.DEFAULT);
   }
 
   private Result run(String text) {

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.object.Times;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.kube.etcd.AddedMembers;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class EtcdMembersTest {
     String text =
         "scenario: 1\nname: etcd\ncluster: {orchestrator: kubernetes, %s}\n%s"
             .formatted(machines, rest);
-    KubeRun run = KubeRun.of(KubeRun.PARSER.read("etcd.yaml", text), RunSettings.DEFAULT);
+    KubeRun run = KubeRun.of(KubeRun.PARSER.read("etcd.yaml", text), RunOptions.DEFAULT);
     assertEquals(List.of(), run.failures());
     return run.findings();
   }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -29,7 +29,7 @@ final class KubeCausesTest {
     KubeRun result =
         KubeRun.of(
             scenario,
-            RunSettings.DEFAULT
+            RunOptions.DEFAULT
                 .withSeed(SEED)
                 .loggedTo(line -> log.append(line.text()).append('\n')));
     assertEquals(List.of(), result.failures());

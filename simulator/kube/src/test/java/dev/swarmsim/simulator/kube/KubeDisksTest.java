@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.kube;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ final class KubeDisksTest {
             .formatted(volume, steps);
     assertEquals(
         List.of(),
-        KubeRun.of(KubeRun.PARSER.read("test", scenario), RunSettings.DEFAULT.withSeed(SEED))
+        KubeRun.of(KubeRun.PARSER.read("test", scenario), RunOptions.DEFAULT.withSeed(SEED))
             .failures());
   }
 

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.kube;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -59,7 +59,7 @@ class KubeNetworkFaultsTest {
     KubeRun result =
         KubeRun.of(
             scenario,
-            RunSettings.DEFAULT
+            RunOptions.DEFAULT
                 .withSeed(seed)
                 .loggedTo(line -> log.append(line.text()).append('\n')));
     assertEquals(List.of(), result.failures(), log::toString);

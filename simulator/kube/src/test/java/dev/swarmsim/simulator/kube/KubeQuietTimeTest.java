@@ -9,10 +9,10 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
@@ -111,14 +111,14 @@ final class KubeQuietTimeTest {
   }
 
   /** A cluster that has run for some time, with each change of a pod's or a node's state. */
-  private record Run(SimStage stage, Map<String, List<Long>> changes, long skippedNanos) {
+  private record Run(WorldStage stage, Map<String, List<Long>> changes, long skippedNanos) {
     static Run of(String text, long endNanos, boolean skips) throws ScenarioException {
       return of(text, endNanos, skips, 0);
     }
 
     static Run of(String text, long endNanos, boolean skips, int timing) throws ScenarioException {
       ScenarioSpec scenario = KubeRun.PARSER.read("test", "scenario: 1\nname: quiet\n" + text);
-      SimStage stage = KubeRun.open(scenario, RunSettings.DEFAULT);
+      WorldStage stage = KubeRun.open(scenario, RunOptions.DEFAULT);
       if (timing > 0) {
         stage.cluster().shuffle(timing);
       }

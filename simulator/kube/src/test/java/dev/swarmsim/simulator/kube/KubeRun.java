@@ -3,8 +3,6 @@ package dev.swarmsim.simulator.kube;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.cluster.steps.StepRunner;
@@ -14,13 +12,15 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Dialect;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.Dialects;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,8 +33,8 @@ public record KubeRun(List<CheckResult> checks, List<String> findings, String tr
   private static final OrchestratorPlugin PLUGIN = new KubePlugin();
 
   /** Validates check names, commands and their flags. */
-  public static final ScenarioParser PARSER =
-      new ScenarioParser(
+  public static final ScenarioReader PARSER =
+      new ScenarioReader(
           new Dialects() {
             @Override
             public List<OrchestratorProfile> profiles() {
@@ -51,14 +51,14 @@ public record KubeRun(List<CheckResult> checks, List<String> findings, String tr
           ClusterFile::parse);
 
   /** Opens a stage with a scenario's cluster, and returns once that has formed. */
-  public static SimStage open(ScenarioSpec scenario, RunSettings settings) {
-    return SimStage.open(PLUGIN, scenario, settings, 0);
+  public static WorldStage open(ScenarioSpec scenario, RunOptions settings) {
+    return WorldStage.open(PLUGIN, scenario, settings, 0);
   }
 
   /** Runs a scenario to its end, or to the time at which the settings stop it. */
-  public static KubeRun of(ScenarioSpec scenario, RunSettings settings) {
+  public static KubeRun of(ScenarioSpec scenario, RunOptions settings) {
     assertFalse(needsTheRunner(scenario), "this scenario needs the runner module");
-    SimStage stage = SimStage.forRun(PLUGIN, scenario, settings);
+    WorldStage stage = WorldStage.forRun(PLUGIN, scenario, settings);
     Infrastructure infrastructure = stage.cluster().infrastructure();
     infrastructure.listen(
         new InfrastructureListener() {

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -35,7 +35,7 @@ class KubeScenarioTest {
     KubeRun result =
         KubeRun.of(
             scenario,
-            RunSettings.DEFAULT
+            RunOptions.DEFAULT
                 .withSeed(SEED)
                 .loggedTo(line -> log.append(line.text()).append('\n')));
     assertEquals(List.of(), result.failures());
@@ -128,7 +128,7 @@ class KubeScenarioTest {
     ScenarioSpec scenario =
         KubeRun.PARSER.read(
             "test", "scenario: 1\nname: test\ncluster: {orchestrator: kubernetes, managers: 1}\n");
-    SimStage stage = KubeRun.open(scenario, RunSettings.DEFAULT.withSeed(SEED));
+    WorldStage stage = KubeRun.open(scenario, RunOptions.DEFAULT.withSeed(SEED));
 
     assertHas(
         assertThrows(NoSuchSubjectException.class, () -> stage.explainer().of("kubctl"))
@@ -198,7 +198,7 @@ class KubeScenarioTest {
             """
                 .formatted(fault));
 
-    assertEquals(List.of(), KubeRun.of(scenario, RunSettings.DEFAULT.withSeed(SEED)).failures());
+    assertEquals(List.of(), KubeRun.of(scenario, RunOptions.DEFAULT.withSeed(SEED)).failures());
   }
 
   @Test

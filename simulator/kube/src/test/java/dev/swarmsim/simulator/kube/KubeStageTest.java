@@ -9,14 +9,14 @@ import dev.swarmsim.kubernetes.api.ApiResult;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.scenario.Dialect;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -28,12 +28,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that Kubernetes keeps a deployment running under faults, and repeats with its seed. */
 class KubeStageTest {
-  private static final ScenarioParser READER =
-      new ScenarioReader(List.of(), line -> Optional.empty()).parser();
+  private static final ScenarioReader READER =
+      ScenarioReader.of(
+          new Dialect(List.of(), line -> Optional.empty()),
+          OrchestratorProfile.SWARM,
+          OrchestratorProfile.KUBERNETES);
   private static final int REPLICAS = 6;
 
   private ScenarioSpec scenario;
-  private SimStage stage;
+  private WorldStage stage;
 
   @Test
   void sameSeedGivesTheSameTrace() throws ScenarioException {
@@ -191,7 +194,7 @@ class KubeStageTest {
             "kube.yaml",
             "{scenario: 1, name: kube, seed: %d, cluster: {managers: 3, workers: 3}}"
                 .formatted(seed));
-    stage = KubeRun.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT);
+    stage = KubeRun.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT);
     Tree labels = Tree.of("app", "web");
     // Only a probe notices the fault "unhealthy".
     Tree container =

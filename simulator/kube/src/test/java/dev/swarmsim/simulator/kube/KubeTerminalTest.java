@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,7 @@ class KubeTerminalTest {
       "kubectl create deployment web --image nginx --port 80 --replicas 2 && kubectl rollout status"
           + " deploy/web";
 
-  private SimStage stage;
+  private WorldStage stage;
 
   @BeforeEach
   void formCluster() throws ScenarioException {
@@ -32,7 +32,7 @@ class KubeTerminalTest {
         "{scenario: 1, name: s, seed: "
             + SEED
             + ", cluster: {orchestrator: kubernetes, managers: 3, workers: 1}}";
-    stage = KubeRun.open(KubeRun.PARSER.read("s", scenario), RunSettings.DEFAULT);
+    stage = KubeRun.open(KubeRun.PARSER.read("s", scenario), RunOptions.DEFAULT);
   }
 
   private TerminalLine start(String text) {

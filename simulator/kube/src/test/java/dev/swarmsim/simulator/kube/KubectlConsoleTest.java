@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.object.Times;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.kubectl.KubectlCli;
 import dev.swarmsim.simulator.kubectl.Replayed;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandConsole;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
@@ -37,7 +37,7 @@ class KubectlConsoleTest {
   private final Deque<UnaryOperator<String>> edits = new ArrayDeque<>();
   private final List<String> opened = new ArrayList<>();
   private String machine = "cp1";
-  private SimStage stage;
+  private WorldStage stage;
 
   private final class Console implements CommandConsole {
     private final StringBuilder output = new StringBuilder();
@@ -111,7 +111,7 @@ class KubectlConsoleTest {
                 "test",
                 "{scenario: 1, name: console, cluster: {orchestrator: kubernetes, managers: 1,"
                     + " workers: 1}}"),
-            RunSettings.DEFAULT);
+            RunOptions.DEFAULT);
   }
 
   private KubectlCli client() {

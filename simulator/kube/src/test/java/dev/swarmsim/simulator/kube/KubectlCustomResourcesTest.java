@@ -3,9 +3,9 @@ package dev.swarmsim.simulator.kube;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.stage.StageCommands;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import java.io.IOException;
@@ -23,12 +23,12 @@ class KubectlCustomResourcesTest {
   /** The transcript is from kubectl and Kubernetes 1.34.3. */
   @Test
   void commandsPrintWhatTheRealOnesPrint() throws IOException, ScenarioException {
-    SimStage stage =
+    WorldStage stage =
         KubeRun.open(
             KubeRun.PARSER.read(
                 "test",
                 "{scenario: 1, name: custom, cluster: {orchestrator: kubernetes, managers: 1}}"),
-            RunSettings.DEFAULT);
+            RunOptions.DEFAULT);
     StageCommands commands =
         stage.commands(new ScenarioFiles(new TreeMap<>(), Optional.of(DIRECTORY)));
 

@@ -7,9 +7,9 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.SchemaField;
 import dev.swarmsim.kubernetes.schema.SchemaType;
 import dev.swarmsim.kubernetes.table.KindColumns;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -83,7 +83,7 @@ class OddObjectsTest {
             "odd.yaml",
             "{scenario: 1, name: odd, cluster: {orchestrator: kubernetes, managers: 1, workers:"
                 + " 2}}");
-    SimStage stage = KubeRun.open(scenario, RunSettings.DEFAULT.withSeed(seed));
+    WorldStage stage = KubeRun.open(scenario, RunOptions.DEFAULT.withSeed(seed));
     // A client that writes any status can violate invariants, as in a real cluster.
     stage.violations().listen(violation -> {});
     for (int round = 0; round < 300; round++) {

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.kube;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ShortageTest {
   private static void assertHolds(String scenario) throws ScenarioException {
     ScenarioSpec spec = KubeRun.PARSER.read("test", "scenario: 1\nname: test\n" + scenario);
-    KubeRun run = KubeRun.of(spec, RunSettings.DEFAULT.withSeed(Long.getLong("swarmsim.seed", 42)));
+    KubeRun run = KubeRun.of(spec, RunOptions.DEFAULT.withSeed(Long.getLong("swarmsim.seed", 42)));
     assertEquals(List.of(), run.failures());
   }
 

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.kube;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +63,7 @@ final class WaitingAdviceTest {
     KubeRun run =
         KubeRun.of(
             KubeRun.PARSER.read("advice", text),
-            RunSettings.DEFAULT.loggedTo(line -> lines.append(line.text()).append('\n')));
+            RunOptions.DEFAULT.loggedTo(line -> lines.append(line.text()).append('\n')));
 
     String log = lines.toString();
     assertEquals(List.of(), run.failures());

@@ -23,9 +23,10 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.InfrastructurePlan;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.time.EventQueue;
 import dev.swarmsim.simulator.time.VirtualClock;
@@ -65,9 +66,9 @@ final class StoredCluster implements ApiEndpoint, EtcdClient, Timers, ApiClient 
         Files.readAllLines(keys).stream()
             .map(line -> (Tree) Tree.fromJson(Json.parse(line)))
             .toList();
-    var reader = new ScenarioReader(List.of(), line -> Optional.empty());
+    var reader = ScenarioReader.ofSyntax(OrchestratorProfile.SWARM);
     String scenario = "{scenario: 1, name: stored, cluster: {managers: 1}}";
-    var machines = new Infrastructure(InfrastructurePlan.of(reader.readSpec("stored", scenario)));
+    var machines = new Infrastructure(InfrastructurePlan.of(reader.read("stored", scenario)));
     queue = machines.queue();
     quorum = lines.getFirst().flag("quorum");
     pass(lines.getFirst().number("nanos"));

@@ -1,8 +1,7 @@
 package dev.swarmsim.simulator.lesson;
 
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,12 +18,12 @@ public final class LessonLibrary {
   }
 
   /** Reads all lessons of the course, in teaching order. */
-  public static List<LessonScript> scripts(ScenarioParser reader) {
+  public static List<Lesson> scripts(ScenarioReader reader) {
     return Course.names().stream().map(name -> script(name, reader).orElseThrow()).toList();
   }
 
   /** Reads a lesson of the course; empty if there is none of that name. */
-  public static Optional<LessonScript> script(String name, ScenarioParser reader) {
+  public static Optional<Lesson> script(String name, ScenarioReader reader) {
     if (!Course.names().contains(name)) {
       return Optional.empty();
     }
@@ -36,15 +35,5 @@ public final class LessonLibrary {
     } catch (IOException | ScenarioException broken) {
       throw new IllegalStateException("cannot read the shipped lesson " + file, broken);
     }
-  }
-
-  /** Reads the texts and actions of the lessons in {@link #names}; {@link #scripts} reads all. */
-  public static List<Lesson> all(ScenarioReader reader) {
-    return names().stream().map(name -> named(name, reader).orElseThrow()).toList();
-  }
-
-  /** Reads the texts and actions of a shipped lesson; {@link #script} reads all. */
-  public static Optional<Lesson> named(String name, ScenarioReader reader) {
-    return script(name, reader.parser()).map(Lesson::of);
   }
 }

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.read.DocumentValue;
 import dev.swarmsim.simulator.scenario.read.ScenarioDocument;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class LessonReader {
    * @param file the file name for error messages
    * @throws ScenarioException if the text is not a valid lesson
    */
-  public static LessonScript read(String file, String text, ScenarioParser reader)
+  public static Lesson read(String file, String text, ScenarioReader reader)
       throws ScenarioException {
     var document =
         new ScenarioDocument(
@@ -60,16 +60,16 @@ public final class LessonReader {
     if (!both && setup.stream().anyMatch(LessonAction.Beside.class::isInstance)) {
       top.get("setup").orElseThrow().reject(NOTHING_BESIDE);
     }
-    List<ScriptStep> steps =
+    List<LessonStep> steps =
         top.need("steps").map(list -> steps(list, layers, both)).orElse(List.of());
     List<String> remember = texts(top, "remember");
     List<String> next = texts(top, "next");
-    return new LessonScript(text, title, document.finish(), both, setup, steps, remember, next);
+    return new Lesson(text, title, document.finish(), both, setup, steps, remember, next);
   }
 
-  private static List<ScriptStep> steps(
+  private static List<LessonStep> steps(
       DocumentValue list, Optional<List<DiagramLayer>> layers, boolean both) {
-    var steps = new ArrayList<ScriptStep>();
+    var steps = new ArrayList<LessonStep>();
     int paths = 1;
     for (DocumentValue item : list.items("a step", 1, MAX_STEPS)) {
       if (item.checkKeys(STEP_KEYS.toArray(String[]::new))) {
@@ -89,14 +89,14 @@ public final class LessonReader {
     return steps;
   }
 
-  private static ScriptStep step(DocumentValue step, Optional<List<DiagramLayer>> layers) {
+  private static LessonStep step(DocumentValue step, Optional<List<DiagramLayer>> layers) {
     requires(step, "ask", "options", "what the learner can guess");
     requires(step, "options", "ask", "the question");
     requires(step, "task", "do", "the actions that solve it");
     requires(
         step, "do", "task", "what the learner is asked to do; other actions belong under \"then\"");
     requires(step, "goal", "task", "what the learner is asked to do");
-    return new ScriptStep(
+    return new LessonStep(
         step.line(),
         required(step, "title"),
         BeatReader.layers(step).or(() -> layers),
@@ -128,12 +128,12 @@ public final class LessonReader {
     }
   }
 
-  private static List<ScriptStep.Choice> choices(DocumentValue list) {
-    var choices = new ArrayList<ScriptStep.Choice>();
+  private static List<LessonStep.Choice> choices(DocumentValue list) {
+    var choices = new ArrayList<LessonStep.Choice>();
     for (DocumentValue item : list.items("a choice", 2, MAX_OPTIONS)) {
       if (item.checkKeys("text", "do", "stops")) {
         choices.add(
-            new ScriptStep.Choice(
+            new LessonStep.Choice(
                 required(item, "text"),
                 LessonActionReader.actions(item.get("do")),
                 BeatReader.stops(item.get("stops"))));
@@ -142,7 +142,7 @@ public final class LessonReader {
     return choices;
   }
 
-  private static List<ScriptStep.Option> options(DocumentValue list) {
+  private static List<LessonStep.Option> options(DocumentValue list) {
     List<DocumentValue> items = list.items("an option", 2, MAX_OPTIONS);
     if (!items.isEmpty()
         && items.stream()
@@ -154,7 +154,7 @@ public final class LessonReader {
     return items.stream().map(LessonReader::option).toList();
   }
 
-  private static ScriptStep.Option option(DocumentValue item) {
+  private static LessonStep.Option option(DocumentValue item) {
     boolean plain = item.keys().isEmpty();
     if (!plain) {
       item.checkKeys("text", "if", "in", "shows", "why", "otherwise");
@@ -167,7 +167,7 @@ public final class LessonReader {
                   "an option without a test is always wrong, so its reply belongs under"
                       + " \"why\""));
     }
-    return new ScriptStep.Option(
+    return new LessonStep.Option(
         item.line(),
         plain ? item.text().orElse("") : required(item, "text"),
         item.get("if").flatMap(DocumentValue::condition),

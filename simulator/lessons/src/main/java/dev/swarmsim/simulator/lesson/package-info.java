@@ -2,10 +2,9 @@
  * Lesson files: a swarm, and steps in which a learner guesses, acts and reads why.
  *
  * <p>{@link dev.swarmsim.simulator.lesson.LessonReader} turns a file into a {@link
- * dev.swarmsim.simulator.lesson.LessonScript}, whose texts are beats that point at the drawing.
- * {@link dev.swarmsim.simulator.lesson.Course} orders the shipped ones. {@code Lesson} and {@code
- * LessonStep} are the released outline of a script. Nothing here runs a swarm: {@code play} does
- * that, {@code experiment} measures over many seeds, and {@code page} serves browsers. Internal:
- * not a supported API.
+ * dev.swarmsim.simulator.lesson.Lesson}, whose texts are beats that point at the drawing. {@link
+ * dev.swarmsim.simulator.lesson.Course} orders the shipped ones. Nothing here runs a swarm: {@code
+ * play} does that, {@code experiment} measures over many seeds, and {@code page} serves browsers.
+ * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.lesson;

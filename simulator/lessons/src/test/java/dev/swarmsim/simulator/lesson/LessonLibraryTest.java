@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +35,7 @@ class LessonLibraryTest {
   @MethodSource("lessonsAndSeeds")
   @Tag("slow")
   void simulationConfirmsEverySolution(String name, long seed) {
-    LessonScript lesson = LessonLibrary.script(name, Orchestrators.parser()).orElseThrow();
+    Lesson lesson = LessonLibrary.script(name, ScenarioRunner.reader()).orElseThrow();
 
     assertEquals(name, lesson.name());
     var rehearsal = new LessonRehearsal(lesson, seed, () -> false);
@@ -46,14 +44,14 @@ class LessonLibraryTest {
 
   @Test
   void everyGuessHasAReplyUnlessItIsAlwaysRight() {
-    for (LessonScript lesson : LessonLibrary.scripts(Orchestrators.parser())) {
-      for (ScriptStep step : lesson.steps()) {
-        long tested = step.options().stream().filter(ScriptStep.Option::hasTest).count();
+    for (Lesson lesson : LessonLibrary.scripts(ScenarioRunner.reader())) {
+      for (LessonStep step : lesson.steps()) {
+        long tested = step.options().stream().filter(LessonStep.Option::hasTest).count();
         assertEquals(
             List.of(),
             step.options().stream()
                 .filter(option -> option.reply().isEmpty() && (tested > 1 || !option.hasTest()))
-                .map(ScriptStep.Option::text)
+                .map(LessonStep.Option::text)
                 .toList(),
             lesson.name());
       }
@@ -62,7 +60,7 @@ class LessonLibraryTest {
 
   @Test
   void noLessonFavoursOnePlaceForTheRightAnswer() {
-    for (LessonScript lesson : LessonLibrary.scripts(Orchestrators.parser())) {
+    for (Lesson lesson : LessonLibrary.scripts(ScenarioRunner.reader())) {
       List<Place> places = placesOfRightAnswers(lesson);
       for (Place place : Place.values()) {
         String message = lesson.name() + ": " + places;
@@ -76,7 +74,7 @@ class LessonLibraryTest {
   @Test
   void eachPlaceHasAQuarterOfTheCoursesRightAnswers() {
     var places = new ArrayList<Place>();
-    LessonLibrary.scripts(Orchestrators.parser())
+    LessonLibrary.scripts(ScenarioRunner.reader())
         .forEach(lesson -> places.addAll(placesOfRightAnswers(lesson)));
 
     for (Place place : Place.values()) {
@@ -91,11 +89,11 @@ class LessonLibraryTest {
   }
 
   /** Leaves out the questions at which several options can be right, depending on the run. */
-  private static List<Place> placesOfRightAnswers(LessonScript lesson) {
+  private static List<Place> placesOfRightAnswers(Lesson lesson) {
     var places = new ArrayList<Place>();
-    for (ScriptStep step : lesson.steps()) {
-      List<ScriptStep.Option> tested =
-          step.options().stream().filter(ScriptStep.Option::hasTest).toList();
+    for (LessonStep step : lesson.steps()) {
+      List<LessonStep.Option> tested =
+          step.options().stream().filter(LessonStep.Option::hasTest).toList();
       if (tested.size() == 1) {
         int index = step.options().indexOf(tested.getFirst());
         int last = step.options().size() - 1;
@@ -105,16 +103,6 @@ class LessonLibraryTest {
     return places;
   }
 
-  @Test
-  void releasedRecordsHaveTheTextsOfTheNumberedLessons() {
-    List<Lesson> lessons = LessonLibrary.all(ScenarioRunner.reader());
-
-    assertEquals(LessonLibrary.names(), lessons.stream().map(Lesson::name).toList());
-    assertEquals("quorum-loss", lessons.get(2).name());
-    LessonText say = lessons.get(2).steps().getFirst().say();
-    assertEquals(Set.of("leader", "running(web)"), say.facts().keySet(), say.template());
-  }
-
   /** The best score is within reach, and needs every decision to be right. */
   @ParameterizedTest
   @CsvSource({"keep-the-shop-up, 42, 10", "break-it, 42, 2"})
@@ -122,7 +110,7 @@ class LessonLibraryTest {
   void challengeHasOneSolution(String name, long seed, int maxPoints) {
     var rehearsal =
         new LessonRehearsal(
-            LessonLibrary.script(name, Orchestrators.parser()).orElseThrow(), seed, () -> false);
+            LessonLibrary.script(name, ScenarioRunner.reader()).orElseThrow(), seed, () -> false);
     var scores = new LinkedHashMap<List<Integer>, Integer>();
 
     for (List<Integer> path : rehearsal.paths()) {
@@ -143,8 +131,8 @@ class LessonLibraryTest {
   @Test
   @Tag("slow")
   void drawingHasNoTraceOfAHiddenFault() {
-    LessonScript lesson =
-        LessonLibrary.script("visitors-time-out", Orchestrators.parser()).orElseThrow();
+    Lesson lesson =
+        LessonLibrary.script("visitors-time-out", ScenarioRunner.reader()).orElseThrow();
     var rehearsal = new LessonRehearsal(lesson, 42, () -> false);
     var drawings = new ArrayList<String>();
     rehearsal.play(

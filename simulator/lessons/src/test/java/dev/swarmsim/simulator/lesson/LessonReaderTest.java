@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.read.ScenarioDocument;
@@ -90,7 +90,7 @@ class LessonReaderTest {
 
     assertEquals(
         "Größe",
-        LessonReader.read("x", ScenarioDocument.text(file), Orchestrators.parser())
+        LessonReader.read("x", ScenarioDocument.text(file), ScenarioRunner.reader())
             .steps()
             .getFirst()
             .title());
@@ -99,7 +99,7 @@ class LessonReaderTest {
   private static List<Problem> problems(String text) {
     return assertThrows(
             ScenarioException.class,
-            () -> LessonReader.read("x.yaml", text, Orchestrators.parser()))
+            () -> LessonReader.read("x.yaml", text, ScenarioRunner.reader()))
         .problems();
   }
 }

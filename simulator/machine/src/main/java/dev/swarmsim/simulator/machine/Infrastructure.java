@@ -74,19 +74,6 @@ public final class Infrastructure implements VirtualClock {
     software = installed;
   }
 
-  /**
-   * Returns the software for the steps of a scenario.
-   *
-   * @deprecated use {@link #installed}, or the stage's {@code SimCluster}
-   */
-  @Deprecated
-  public ClusterSoftware software() {
-    if (installed() instanceof ClusterSoftware cluster) {
-      return cluster;
-    }
-    throw new IllegalStateException("the software on these machines plays no scenarios");
-  }
-
   /** Returns the software for faults. */
   public MachineSoftware installed() {
     if (software == null) {

@@ -12,7 +12,6 @@ import dev.swarmsim.simulator.scenario.ClockModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
@@ -70,10 +69,5 @@ public record InfrastructurePlan(
           case DIRECT -> new DirectWires(network, LinkConfig.DEFAULT);
         };
     return datagrams.isEmpty() ? streams : new DatagramWires(streams, datagrams.get());
-  }
-
-  /** Like {@link #of(ScenarioSpec)}. */
-  public static InfrastructurePlan of(Scenario scenario) {
-    return of(scenario.toSpec());
   }
 }

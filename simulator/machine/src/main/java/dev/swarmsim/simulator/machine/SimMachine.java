@@ -18,11 +18,6 @@ public final class SimMachine {
   private boolean powered;
   private Runnable stateChanged = () -> {};
 
-  /** Creates a machine that is off. */
-  public SimMachine(NodePlan plan, SimDisk disk) {
-    this(plan, disk, () -> {});
-  }
-
   SimMachine(NodePlan plan, SimDisk disk, Runnable report) {
     this.firstPlan = plan;
     this.plan = plan;

@@ -101,7 +101,7 @@ public final class SimEventLoop extends AbstractScheduledEventExecutor implement
   }
 
   @Override
-  @Deprecated
+  @SuppressWarnings("deprecation") // Netty's interface requires it.
   public ChannelFuture register(Channel channel, ChannelPromise promise) {
     channel.unsafe().register(this, promise);
     return promise;
@@ -109,7 +109,7 @@ public final class SimEventLoop extends AbstractScheduledEventExecutor implement
 
   /** Stops the loop immediately, without closing its channels. */
   @Override
-  @Deprecated
+  @SuppressWarnings("deprecation") // Netty's interface requires it.
   public void shutdown() {
     gate.crash();
     terminated.trySuccess(null);

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.outage;
 import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
 
 import dev.swarmsim.simulator.imported.ImportException;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ContainerBehaviours;
@@ -92,7 +92,7 @@ public final class OutageScenario {
 
     zeroNanos = outage.causes.getFirst().nanos() / SECOND_NANOS * SECOND_NANOS - LEAD_NANOS;
     ScenarioSpec draft = draft();
-    ScenarioWriter.problem(draft, Orchestrators.parser())
+    ScenarioWriter.problem(draft, ScenarioRunner.reader())
         .ifPresent(problem -> {
           throw new ImportException(
               "these events give no valid scenario: " + Prose.oneLine(problem));

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.outage;
 
 import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ReplayPlan;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -92,7 +92,7 @@ final class OutageTrials {
 
   /** Returns the checks that do not hold; empty if the run is too long. */
   private Optional<List<String>> misses(ScenarioSpec scenario) {
-    ScenarioRun run = ScenarioRun.open(scenario, RunSettings.DEFAULT);
+    ScenarioRun run = ScenarioRun.open(scenario, RunOptions.DEFAULT);
     while (run.step()) {
       if (cancelled.getAsBoolean()) {
         throw new CancellationException();

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.rehearsal;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
@@ -64,14 +64,7 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
 
   /** Naming a check turns off the rest, which test the simulator and not the user's cluster. */
   private static final Expectations ONE_CHECK =
-      new Expectations(
-          List.of(new Expectations.NamedCheck("one-leader-per-term", 0)),
-          List.of(),
-          List.of(),
-          List.of(),
-          List.of(),
-          List.of(),
-          Optional.empty());
+      Expectations.ofChecks(List.of(new Expectations.NamedCheck("one-leader-per-term", 0)));
 
   private final ScenarioSpec base;
   private final BooleanSupplier cancelled;
@@ -105,7 +98,7 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
     this.cancelled = cancelled;
     this.steps = new ArrayList<>(base.steps());
     this.files = new TreeMap<>(base.files().inline());
-    this.runner = ScenarioRun.open(base, RunSettings.DEFAULT.watchedBy(new CommandEvents()));
+    this.runner = ScenarioRun.open(base, RunOptions.DEFAULT.watchedBy(new CommandEvents()));
   }
 
   /** Returns this run. */
@@ -141,7 +134,7 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
   }
 
   /** Returns the stage, for reading and observing. */
-  protected final SimStage stage() {
+  protected final WorldStage stage() {
     return runner.stage();
   }
 
@@ -260,16 +253,7 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
   public final CommandEnd typeOn(String node, String line) {
     String program = ScenarioCatalogue.SHELL;
     return type(
-        exit ->
-            new Action.OtherClient(
-                program,
-                new Target.Node(node),
-                line,
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                exit,
-                Optional.empty()),
+        exit -> Action.Command.of(program, new Target.Node(node), line, exit),
         stage().commands().client(program));
   }
 
@@ -465,7 +449,7 @@ public abstract class SteppedRun<R extends SteppedRun<R>> {
     return base.orchestrator().words().cluster();
   }
 
-  private final class CommandEvents implements ClusterObserver {
+  private final class CommandEvents implements Observer {
     @Override
     public void commandEnded(CommandEnd end) {
       endsByStart.put(end.startNanos(), end);

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.outage;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
 import java.time.Instant;
@@ -51,7 +51,7 @@ class RecordedOutagesTest {
     Replays.assertContains(cause, Replays.steps(scenario).getFirst());
     Replays.assertVerdict("passed", scenario);
     long seconds =
-        Replays.downtime(ScenarioRun.open(Replays.parse(scenario), RunSettings.DEFAULT))
+        Replays.downtime(ScenarioRun.open(Replays.parse(scenario), RunOptions.DEFAULT))
             .getOrDefault(workload, 0L);
     // The beginning and the end may each be off by the period of a heartbeat or probe.
     assertTrue(Math.abs(realSeconds - seconds) <= 20, seconds + "s");

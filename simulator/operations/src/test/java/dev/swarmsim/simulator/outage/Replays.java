@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.RunTable;
 import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
 import dev.swarmsim.simulator.cluster.meter.ShortPeriods.Shortage;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.outage.KubeEventImport;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -50,7 +50,7 @@ final class Replays {
   }
 
   static ImportedCluster cluster(String text) {
-    return Orchestrators.parser().swarmFiles().parse(text);
+    return ScenarioRunner.reader().swarmFiles().parse(text);
   }
 
   static String imported(
@@ -66,7 +66,7 @@ final class Replays {
   }
 
   static ScenarioSpec parse(String scenario) {
-    return assertDoesNotThrow(() -> Orchestrators.parser().read("outage.yaml", scenario));
+    return assertDoesNotThrow(() -> ScenarioRunner.reader().read("outage.yaml", scenario));
   }
 
   /** Returns the commands and faults, without their times and the usual options of a drain. */
@@ -85,14 +85,14 @@ final class Replays {
   static String assertVerdict(String expected, String scenario) {
     ScenarioSpec spec = parse(scenario);
     var report = new StringJoiner("\n");
-    ClusterObserver tables =
-        new ClusterObserver() {
+    Observer tables =
+        new Observer() {
           @Override
           public void tabulated(RunTable table) {
             table.rows().forEach(row -> report.add(String.join(" ", row)));
           }
         };
-    RunResult result = ScenarioRun.run(spec, RunSettings.DEFAULT.watchedBy(tables));
+    RunResult result = ScenarioRunner.run(spec, RunOptions.DEFAULT.watchedBy(tables));
     result.checks().stream()
         .filter(check -> check.outcome() != CheckResult.Outcome.HELD)
         .forEach(check -> report.add(check.name() + ": " + check.detail()));

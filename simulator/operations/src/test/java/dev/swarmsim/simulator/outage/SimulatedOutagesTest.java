@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.kube.imported.ClusterCollector;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.time.VirtualClock;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
@@ -144,7 +144,7 @@ class SimulatedOutagesTest {
     ScenarioRun run =
         ScenarioRun.open(
             Replays.parse(text.toString().replace("KIND", kind)),
-            RunSettings.DEFAULT.withSeed(SEED));
+            RunOptions.DEFAULT.withSeed(SEED));
     while (run.stage().nowNanos() < 60 * SECOND_NANOS) {
       run.step();
     }
@@ -158,7 +158,7 @@ class SimulatedOutagesTest {
 
       Replays.assertVerdict("passed", replay);
       Map<String, Long> replayed =
-          Replays.downtime(ScenarioRun.open(Replays.parse(replay), RunSettings.DEFAULT));
+          Replays.downtime(ScenarioRun.open(Replays.parse(replay), RunOptions.DEFAULT));
       for (String key : List.of("default/app", "default/app none")) {
         // The beginning and the end may each be off by the period of a heartbeat or probe.
         assertTrue(

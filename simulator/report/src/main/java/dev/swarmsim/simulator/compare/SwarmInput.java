@@ -14,14 +14,14 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.FaultInjected;
 import dev.swarmsim.simulator.cluster.SimCluster;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
@@ -39,7 +39,7 @@ import java.util.regex.Pattern;
  * Observer that queues what a {@link Twin} repeats: a swarm's faults, and the committed changes
  * that its users made. It also measures the swarm. It loads nothing of Kubernetes.
  */
-public final class SwarmInput implements ClusterObserver, SwarmObserver {
+public final class SwarmInput implements Observer, SwarmObserver {
 
   /** The most inputs that wait for a twin. */
   static final int MAX_INPUTS = 50_000;
@@ -118,7 +118,8 @@ public final class SwarmInput implements ClusterObserver, SwarmObserver {
   }
 
   /** Starts to observe a swarm that has had no faults yet. */
-  public static SwarmInput attach(ScenarioSpec scenario, SimStage stage, DiagramRecorder recorder) {
+  public static SwarmInput attach(
+      ScenarioSpec scenario, WorldStage stage, DiagramRecorder recorder) {
     var input = new SwarmInput(scenario, stage.beganNanos(), recorder);
     stage
         .facts()

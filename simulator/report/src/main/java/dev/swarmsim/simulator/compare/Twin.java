@@ -8,8 +8,6 @@ import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.explain.PlaneOutlook;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
@@ -17,6 +15,8 @@ import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.kube.plugin.KubePlugin;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.HostSetup;
@@ -58,7 +58,7 @@ public final class Twin {
   private static final int MAX_NOTES = 1_000;
 
   private final SwarmInput swarm;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final KubeSoftware software;
   private final DiagramRecorder recorder;
   private final SideRows timeline = new SideRows(ComparisonRow.Side.KUBERNETES);
@@ -161,7 +161,7 @@ public final class Twin {
         .anyMatch(host ->
             !host.plugins().isEmpty()
                 || !host.genericResources().isEmpty()
-                || !host.absolutePaths().equals(HostSetup.STANDARD.paths()))) {
+                || !host.paths().equals(HostSetup.STANDARD.paths()))) {
       note("the machines lack their plugins, generic resources and paths");
     }
     if (scenario.cluster().imported().isPresent()) {
@@ -177,7 +177,7 @@ public final class Twin {
   }
 
   /** Forms Kubernetes on machines of which the managers come first. */
-  private static SimStage open(ScenarioSpec models, List<NodePlan> machines, long beginsNanos) {
+  private static WorldStage open(ScenarioSpec models, List<NodePlan> machines, long beginsNanos) {
     int managers =
         (int) machines.stream().filter(one -> one.part() == NodePlan.Part.MANAGER).count();
     if (managers == 0) {
@@ -194,7 +194,7 @@ public final class Twin {
                     NodeGroup.of(0)))
             .build()
             .runBy(OrchestratorProfile.KUBERNETES);
-    return SimStage.off(new KubePlugin(), own, machines, RunSettings.DEFAULT, beginsNanos).form();
+    return WorldStage.off(new KubePlugin(), own, machines, RunOptions.DEFAULT, beginsNanos).form();
   }
 
   /** A spare machine is a worker that is cordoned until it joins the swarm. */
@@ -452,7 +452,7 @@ public final class Twin {
         .filter(summary -> missed().isEmpty());
   }
 
-  SimStage stage() {
+  WorldStage stage() {
     return stage;
   }
 

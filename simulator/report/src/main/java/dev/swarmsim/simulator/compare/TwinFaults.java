@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.compare;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.FaultInjected;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ContainerFault;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Repeats a swarm's faults on its twin, and records those that have hit only one of the two. */
-final class TwinFaults implements ClusterObserver {
+final class TwinFaults implements Observer {
   private static final int MAX_MISSED = 100;
 
   /**
@@ -39,7 +39,7 @@ final class TwinFaults implements ClusterObserver {
    */
   record Missed(long timeNanos, String text) {}
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final TwinTargets targets;
   private final List<Missed> missed = new ArrayList<>();
 
@@ -53,7 +53,7 @@ final class TwinFaults implements ClusterObserver {
   private boolean any;
 
   /** Creates the faults of a twin, which must then be watched by them. */
-  TwinFaults(SimStage stage, TwinTargets targets) {
+  TwinFaults(WorldStage stage, TwinTargets targets) {
     this.stage = stage;
     this.targets = targets;
   }

@@ -4,12 +4,11 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.explain.PlaneOutlook;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.net.PacketFilters;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,7 +35,7 @@ final class TwinOperator {
   private record Command(
       String subject, String line, Optional<ScenarioFiles> files, boolean awaited) {}
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Consumer<String> notes;
   private final Deque<Command> queue = new ArrayDeque<>();
   private boolean busy;
@@ -44,7 +43,7 @@ final class TwinOperator {
   /**
    * @param notes receives the rejections
    */
-  TwinOperator(SimStage stage, Consumer<String> notes) {
+  TwinOperator(WorldStage stage, Consumer<String> notes) {
     this.stage = stage;
     this.notes = notes;
   }
@@ -116,7 +115,7 @@ final class TwinOperator {
     poll();
   }
 
-  private void ended(Command command, Stage.Printed printed) {
+  private void ended(Command command, WorldStage.Printed printed) {
     if (!command.awaited()) {
       return;
     }

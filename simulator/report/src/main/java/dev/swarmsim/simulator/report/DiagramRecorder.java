@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.report;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.NodeStates;
@@ -19,13 +18,13 @@ import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.SiteFault;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.text.json.Json;
 import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -35,7 +34,7 @@ import java.util.function.ObjIntConsumer;
  * Observer that records what the diagram draws, for {@code web/model/recording.js}. Its memory is
  * bounded, and it can be attached to a world at any time. Confined to the world's thread.
  */
-public final class DiagramRecorder implements ClusterObserver {
+public final class DiagramRecorder implements Observer {
   private static final long DEFAULT_MAX_BYTES = 3L << 20;
   private static final int DEFAULT_MAX_OUTPUT_LENGTH = 4_000;
 
@@ -216,7 +215,7 @@ public final class DiagramRecorder implements ClusterObserver {
     rows.set("orchestrator", "", cluster.orchestrator().name());
     store = cluster.drawOn(new Canvas());
     logs = new DiagramLogs(rows, store, cluster.orchestrator().words());
-    visitors = new DiagramVisitors(rows, cluster, store, machines::unlistedPorts);
+    visitors = new DiagramVisitors(rows, cluster, machines::unlistedPorts);
     tracker = new QuorumTracker(look);
     cluster.infrastructure().queue().instants().observe(this::readContainers);
     machines.changed(look.machines());
@@ -368,12 +367,6 @@ public final class DiagramRecorder implements ClusterObserver {
     @Override
     public void pollSoon() {
       machines.pollSoon();
-    }
-
-    @Override
-    @Deprecated
-    public void routesChanged() {
-      cluster.infrastructure().changes().report(WorldPart.CONTAINERS);
     }
 
     @Override

@@ -4,18 +4,15 @@ import dev.swarmsim.simulator.cluster.PublishedPort;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.VisitorPath;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
-import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
 import dev.swarmsim.simulator.cluster.meter.OutageMeter;
 import dev.swarmsim.simulator.cluster.meter.Visitors;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -28,7 +25,6 @@ final class DiagramVisitors {
   private static final int MAX_EXAMPLES = 16;
 
   private final DiagramRows rows;
-  private final ObjectDrawing objects;
   private final SimCluster cluster;
   private final Visitors visitors;
   private final Supplier<Map<String, Map<Integer, String>>> unlisted;
@@ -39,13 +35,9 @@ final class DiagramVisitors {
    * @param unlisted supplies, by machine, the open ports that the managers do not know
    */
   DiagramVisitors(
-      DiagramRows rows,
-      SimCluster cluster,
-      ObjectDrawing objects,
-      Supplier<Map<String, Map<Integer, String>>> unlisted) {
+      DiagramRows rows, SimCluster cluster, Supplier<Map<String, Map<Integer, String>>> unlisted) {
     this.unlisted = unlisted;
     this.rows = rows;
-    this.objects = objects;
     this.cluster = cluster;
     this.visitors = new Visitors(cluster, this::ports);
     OutageMeter.watchVisitors(visitors, this::write);
@@ -80,16 +72,8 @@ final class DiagramVisitors {
     return all;
   }
 
-  @SuppressWarnings("deprecation") // An older plug-in names its ports only in its drawing.
   private List<PublishedPort> ports() {
-    var ports = new ArrayList<>(cluster.publishedPorts());
-    objects
-        .publishedPorts()
-        .forEach((port, name) -> {
-          Predicate<String> runs =
-              node -> cluster.facts().running(Optional.of(name), Optional.of(node)) > 0;
-          ports.add(new PublishedPort(port, name, objects.isHostMode(port) ? runs : _ -> true));
-        });
+    List<PublishedPort> ports = cluster.publishedPorts();
     return ports.subList(0, Math.min(MAX_PORTS, ports.size()));
   }
 

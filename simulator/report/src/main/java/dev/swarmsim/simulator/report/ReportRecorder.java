@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.Explainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.RunTable;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
 import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * more room, and with rows for what only a report shows: {@code labels}, the {@code operation} of a
  * simulated client, the {@code request} of a real one, and the {@code answer} of a query step.
  */
-public final class ReportRecorder implements ClusterObserver {
+public final class ReportRecorder implements Observer {
   /** A third of it holds the latest 60,000 messages or so. */
   private static final long MAX_BYTES = 72L << 20;
 
@@ -60,7 +60,7 @@ public final class ReportRecorder implements ClusterObserver {
   }
 
   /** Returns the options with this recorder attached. */
-  public RunSettings on(RunSettings options) {
+  public RunOptions on(RunOptions options) {
     return options.watchedBy(explained).watchedBy(diagram).watchedBy(this);
   }
 

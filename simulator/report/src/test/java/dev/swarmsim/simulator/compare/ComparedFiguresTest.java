@@ -3,12 +3,11 @@ package dev.swarmsim.simulator.compare;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -51,13 +50,13 @@ class ComparedFiguresTest {
   }
 
   private static List<String> differences(int seed) throws ScenarioException {
-    ScenarioSpec scenario = Orchestrators.parser().read("test", scenario(seed));
+    ScenarioSpec scenario = ScenarioRunner.reader().read("test", scenario(seed));
     var recorder = new DiagramRecorder(0);
     SwarmInput input = SwarmInput.ofRun(scenario, recorder);
     var swarm = new MeasuredSide(scenario, recorder, 39 * SECOND);
     long endNanos =
-        ScenarioRun.run(
-                scenario, RunSettings.DEFAULT.watchedBy(recorder).watchedBy(input).watchedBy(swarm))
+        ScenarioRunner.run(
+                scenario, RunOptions.DEFAULT.watchedBy(recorder).watchedBy(input).watchedBy(swarm))
             .virtualNanos();
     var twin = new Twin(input);
     var kubernetes = new MeasuredSide(scenario, twin.recorder(), 39 * SECOND);

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.compare;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.read.Vocabularies;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * The truth about one side of a comparison, without the meter: the conditions of {@code run}, and
  * real requests to each machine that has power, once a second.
  */
-final class MeasuredSide implements ClusterObserver {
+final class MeasuredSide implements Observer {
   static final int PORT = 8080;
   static final long SECOND = 1_000_000_000L;
 

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -31,12 +31,13 @@ class TwinTest {
 
   private static Played play(String text) throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser().read("test", "scenario: 1\nname: test\nseed: " + SEED + "\n" + text);
+        ScenarioRunner.reader()
+            .read("test", "scenario: 1\nname: test\nseed: " + SEED + "\n" + text);
     var recorder = new DiagramRecorder(0);
     SwarmInput input = SwarmInput.ofRun(scenario, recorder);
     RunResult result =
-        ScenarioRun.run(scenario, RunSettings.DEFAULT.watchedBy(recorder).watchedBy(input));
-    assertEquals(ScenarioRun.run(scenario, RunSettings.DEFAULT).traceHash(), result.traceHash());
+        ScenarioRunner.run(scenario, RunOptions.DEFAULT.watchedBy(recorder).watchedBy(input));
+    assertEquals(ScenarioRunner.run(scenario, RunOptions.DEFAULT).traceHash(), result.traceHash());
     return new Played(input, result);
   }
 
@@ -257,7 +258,7 @@ class TwinTest {
   @Test
   void leaderOfASessionIsTheLeaderOfEach() throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "test",
                 """
@@ -266,7 +267,7 @@ class TwinTest {
                 cluster: {managers: 3}
                 steps: [{at: 0s, crash: leader, for: 30s}]
                 """);
-    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(SEED), 0);
+    WorldStage stage = Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(SEED), 0);
     var recorder = new DiagramRecorder(stage.beganNanos());
     stage.watchedBy(recorder);
     var twin = new Twin(SwarmInput.attach(scenario, stage, recorder));

@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +30,7 @@ class DiagramMachinesTest {
     ScenarioSpec scenario = RecordedRun.scenario("managers: 3, workers: " + workers, FAULTS);
     var stage = new DiagramRecorder(0, Long.MAX_VALUE / 4, 0);
 
-    var _ = ScenarioRun.run(scenario, RunSettings.DEFAULT.watchedBy(stage));
+    var _ = ScenarioRunner.run(scenario, RunOptions.DEFAULT.watchedBy(stage));
 
     assertEquals(List.of("up", "off", "up"), values(stage, "machine", "w1"));
     assertEquals(List.of("up", "paused", "up"), values(stage, "machine", "w2"));

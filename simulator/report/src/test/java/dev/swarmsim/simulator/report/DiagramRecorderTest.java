@@ -3,9 +3,10 @@ package dev.swarmsim.simulator.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
@@ -22,13 +23,13 @@ class DiagramRecorderTest {
   private static final String WEB =
       "service create -d --name web --replicas 4 -p 80:80 --constraint node.role==worker nginx";
 
-  private SimStage stage;
+  private WorldStage stage;
   private DiagramRecorder recorder;
 
   private void open(long seed, boolean recorded) throws ScenarioException {
     stage =
         Orchestrators.open(
-            Orchestrators.parser()
+            ScenarioRunner.reader()
                 .read(
                     "drawn",
 """
@@ -37,7 +38,7 @@ name: drawn
 network: {wire: direct}
 cluster: {managers: 3, workers: 2}
 """),
-            RunSettings.DEFAULT.withSeed(seed),
+            RunOptions.DEFAULT.withSeed(seed),
             0);
     recorder = new DiagramRecorder(0);
     if (recorded) {

@@ -1,12 +1,11 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -43,7 +42,7 @@ record RecordedRun(ScenarioSpec scenario, RunResult result, ReportRecorder recor
         """
             .formatted(cluster, steps);
     try {
-      return Orchestrators.parser().read("recorded.yaml", text);
+      return ScenarioRunner.reader().read("recorded.yaml", text);
     } catch (ScenarioException error) {
       throw new IllegalArgumentException(error.getMessage(), error);
     }
@@ -52,7 +51,7 @@ record RecordedRun(ScenarioSpec scenario, RunResult result, ReportRecorder recor
   static RecordedRun run(ScenarioSpec scenario) {
     var recorder = new ReportRecorder(scenario);
     return new RecordedRun(
-        scenario, ScenarioRun.run(scenario, recorder.on(RunSettings.DEFAULT)), recorder);
+        scenario, ScenarioRunner.run(scenario, recorder.on(RunOptions.DEFAULT)), recorder);
   }
 
   String page() {

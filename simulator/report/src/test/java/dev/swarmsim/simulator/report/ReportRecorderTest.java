@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cluster.Explainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -33,7 +33,7 @@ class ReportRecorderTest {
             """);
 
     assertEquals(
-        ScenarioRun.run(scenario, RunSettings.DEFAULT).traceHash(),
+        ScenarioRunner.run(scenario, RunOptions.DEFAULT).traceHash(),
         RecordedRun.run(scenario).result().traceHash());
   }
 
@@ -137,9 +137,9 @@ class ReportRecorderTest {
     var diagram = new DiagramRecorder(0);
     var explained = new Explainer();
     var _ =
-        ScenarioRun.run(
+        ScenarioRunner.run(
             RecordedRun.scenario("managers: 1", ""),
-            RunSettings.DEFAULT.watchedBy(explained).watchedBy(diagram));
+            RunOptions.DEFAULT.watchedBy(explained).watchedBy(diagram));
     assertFalse(diagram.json().contains("\"election\""));
 
     new DiagramReasons(diagram, explained).write("elections");

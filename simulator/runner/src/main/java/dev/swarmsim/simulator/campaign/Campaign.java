@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.SeedRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class Campaign {
       List<SeededScenario> scenarios,
       Shard shard,
       StopRules stop,
-      RunSettings options,
+      RunOptions options,
       LongSupplier nanoClock) {
     this.scenarios = List.copyOf(scenarios);
     this.shard = shard;
@@ -81,7 +81,7 @@ public final class Campaign {
    * @param results receives each finished run, one at a time
    * @return why the campaign stopped
    */
-  public CampaignStopReason run(ExecutorService threads, int jobs, Consumer<TestedRun> results)
+  public CampaignStopReason run(ExecutorService threads, int jobs, Consumer<CampaignRun> results)
       throws InterruptedException {
     beganNanos = nanoClock.getAsLong();
     var queue = new RunQueue(scenarios, this::includes);
@@ -104,13 +104,13 @@ public final class Campaign {
     return shard.takes(next.seed()) && !done.contains(next.scenario().name(), next.seed());
   }
 
-  private void work(RunQueue queue, Consumer<TestedRun> results) {
+  private void work(RunQueue queue, Consumer<CampaignRun> results) {
     while (stopped().isEmpty()) {
       Optional<RunQueue.PendingRun> next = queue.next();
       if (next.isEmpty()) {
         return;
       }
-      TestedRun run = trial.run(next.get().scenario(), next.get().seed());
+      CampaignRun run = trial.run(next.get().scenario(), next.get().seed());
       if (run.result().verdict() != RunRecord.Verdict.HELD) {
         failures.incrementAndGet();
       }

@@ -66,13 +66,7 @@ public final class CampaignTotals {
     }
   }
 
-  /** Adds a run whose reason is not known. */
-  public void add(RunRecord run) {
-    addWithReason(CampaignRun.of(run));
-  }
-
-  /** Adds a run. Internal: not a supported API. */
-  public void addWithReason(CampaignRun reasoned) {
+  private void count(CampaignRun reasoned) {
     RunRecord run = reasoned.result();
     runs++;
     repeated += run.repeated() ? 1 : 0;
@@ -86,20 +80,13 @@ public final class CampaignTotals {
     }
   }
 
-  /** Adds a run with its statements. Internal: not a supported API. */
-  public void addJudged(JudgedRun run) {
-    addTested(
-        new TestedRun(
-            run.result(), run.reason(), run.why(), run.statements(), new TreeMap<>(), false));
-  }
-
   /**
    * Adds a run with what it has tested.
    *
    * <p>Internal: not a supported API.
    */
-  public void addTested(TestedRun run) {
-    addWithReason(new CampaignRun(run.result(), run.reason(), run.why()));
+  public void add(CampaignRun run) {
+    count(run);
     partial += run.partial() ? 1 : 0;
     SortedMap<String, String> common =
         untested.computeIfAbsent(run.result().scenario(), first -> new TreeMap<>(run.untested()));

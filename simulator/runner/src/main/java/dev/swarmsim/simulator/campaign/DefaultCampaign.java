@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
@@ -67,16 +66,11 @@ public final class DefaultCampaign {
   }
 
   /** Returns the parsed scenario. */
-  public static ScenarioSpec spec() {
+  public static ScenarioSpec scenario() {
     try {
-      return Orchestrators.parser().read(NAME, text());
+      return ScenarioRunner.reader().read(NAME, text());
     } catch (ScenarioException invalid) {
       throw new IllegalStateException(invalid.problems().getFirst().render(), invalid);
     }
-  }
-
-  /** Like {@link #spec}, as the released record. */
-  public static Scenario scenario() {
-    return Scenario.of(spec());
   }
 }

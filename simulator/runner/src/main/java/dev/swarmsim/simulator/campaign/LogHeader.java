@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -91,7 +91,7 @@ public record LogHeader(
 
     private static String rewritten(String text) throws ScenarioException {
       return ScenarioWriter.write(
-          Orchestrators.parser().ofChoicesMade().read("stored scenario", text));
+          ScenarioRunner.reader().ofChoicesMade().read("stored scenario", text));
     }
 
     private Map<String, Object> json() {

@@ -34,7 +34,7 @@ public final class ResultLog implements AutoCloseable {
      *
      * @param build the build that produced it
      */
-    void run(TestedRun run, Build build);
+    void run(CampaignRun run, Build build);
 
     /**
      * Receives the header of the following runs: at the start, and whenever the build or the plan
@@ -87,7 +87,7 @@ public final class ResultLog implements AutoCloseable {
         new Reader(
             new Lines() {
               @Override
-              public void run(TestedRun run, Build build) {
+              public void run(CampaignRun run, Build build) {
                 earlier.run(run, build);
               }
 
@@ -199,8 +199,8 @@ public final class ResultLog implements AutoCloseable {
     }
 
     private void whole(StoredLines.Line line) throws IOException {
-      Optional<TestedRun> run =
-          TestedRun.ofJson(line.text())
+      Optional<CampaignRun> run =
+          CampaignRun.ofJson(line.text())
               .filter(
                   known -> header.orElseThrow().scenarios().containsKey(known.result().scenario()));
       if (run.isPresent()) {
@@ -217,7 +217,7 @@ public final class ResultLog implements AutoCloseable {
   }
 
   /** Appends a run. */
-  public void add(TestedRun run) throws IOException {
+  public void add(CampaignRun run) throws IOException {
     line(run.toStoredLine());
   }
 

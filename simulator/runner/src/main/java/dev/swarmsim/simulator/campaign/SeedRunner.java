@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.campaign;
 
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.cluster.reason.FailureReason;
 import dev.swarmsim.simulator.diagnosis.ReasonWatch;
@@ -9,10 +8,11 @@ import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.record.Determinism;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.NetworkModel.Wire;
-import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
@@ -38,21 +38,21 @@ final class SeedRunner {
   private static final String FAULTS = "any random fault";
   private static final String DETERMINISM = "determinism";
 
-  private final RunSettings options;
+  private final RunOptions options;
   private final LongSupplier nanoClock;
 
-  SeedRunner(RunSettings options, LongSupplier nanoClock) {
+  SeedRunner(RunOptions options, LongSupplier nanoClock) {
     this.options = options.countingMarks();
     this.nanoClock = nanoClock;
   }
 
-  TestedRun run(ScenarioSpec scenario, long seed) {
+  CampaignRun run(ScenarioSpec scenario, long seed) {
     var reasons = new ReasonWatch();
     var statements = new ArrayList<String>();
     var untested = new TreeMap<String, String>();
     RunRecord run = run(scenario, seed, reasons, statements, untested);
     Optional<FailureReason> reason = run.failure().flatMap(reasons::of);
-    return new TestedRun(
+    return new CampaignRun(
         run,
         reason.map(FailureReason::key).orElse(""),
         reason.flatMap(one -> one.sentence(scenario.orchestrator().words())).orElse(""),
@@ -113,20 +113,20 @@ final class SeedRunner {
     return Math.floorMod(seed, REPEATED_ONE_IN) == (hash * REPEATED_ONE_IN) >>> Integer.SIZE;
   }
 
-  private static RunResult once(ScenarioSpec scenario, RunSettings options) {
-    return ScenarioRun.run(scenario, options);
+  private static RunResult once(ScenarioSpec scenario, RunOptions options) {
+    return ScenarioRunner.run(scenario, options);
   }
 
   private Optional<Failure> differs(ScenarioSpec scenario, long seed, RunResult first) {
     Wire wire = options.wire().orElse(scenario.network().wire());
     Wire other = wire == Wire.NETTY ? Wire.DIRECT : Wire.NETTY;
-    RunSettings again = options.withSeed(seed).withWire(other);
+    RunOptions again = options.withSeed(seed).withWire(other);
     RunResult second = once(scenario, again);
     if (first.traceHash().equals(second.traceHash())) {
       return Optional.empty();
     }
     String where =
-        Determinism.compare(scenario, options.withSeed(seed), again)
+        Determinism.prove(scenario, options.withSeed(seed), again)
             .difference()
             .map(difference ->
                 String.join("\n", difference.lines(wire.toString(), other.toString())))
@@ -145,7 +145,7 @@ final class SeedRunner {
   private static Map<String, String> failedDraws(
       ScenarioSpec scenario, long seed, ScenarioRun run) {
     var failed = new TreeMap<String, String>();
-    if (scenario.swarm().isEmpty() || scenario.provisos().mayBeUntested(Provisos.RANDOM)) {
+    if (scenario.swarm().isEmpty() || scenario.swarm().get().mayBeUntested()) {
       return failed;
     }
     scenario.swarm().get().commands().forEach(kind -> failed.put(title(kind), ""));

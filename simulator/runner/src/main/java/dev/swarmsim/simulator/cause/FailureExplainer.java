@@ -1,8 +1,6 @@
 package dev.swarmsim.simulator.cause;
 
 import dev.swarmsim.simulator.cause.FailureExplanation.Since;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.cluster.reason.FailureReason;
@@ -10,12 +8,14 @@ import dev.swarmsim.simulator.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.scenario.ScenarioEnd;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Facts;
@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  * Explains the failed checks of a run by running it again. Every command and the testkit use it, so
  * they give the same reasons.
  */
-public final class FailureExplainer implements ClusterObserver {
+public final class FailureExplainer implements Observer {
 
   /** Shrinking may search this many times longer. */
   private static final int SHRINK_FACTOR = 5;
@@ -61,7 +61,7 @@ public final class FailureExplainer implements ClusterObserver {
    * @return empty if nothing has failed, or if the scenario does not give that result
    */
   public static List<FailureExplanation> explain(
-      ScenarioSpec given, RunSettings settings, RunResult result) {
+      ScenarioSpec given, RunOptions settings, RunResult result) {
     return explain(
         given,
         settings,
@@ -78,8 +78,8 @@ public final class FailureExplainer implements ClusterObserver {
    * @param stopped ends the search early
    */
   public static KeptSteps keptSteps(
-      ScenarioSpec scenario, RunSettings settings, BooleanSupplier stopped) {
-    RunResult result = ScenarioRun.run(scenario, settings.unwatched().withSeed(scenario.seed()));
+      ScenarioSpec scenario, RunOptions settings, BooleanSupplier stopped) {
+    RunResult result = ScenarioRunner.run(scenario, settings.unwatched().withSeed(scenario.seed()));
     var reruns = new Reruns(result, SHRINK_FACTOR * Reruns.MAX_EVENTS, stopped);
     for (FailureExplanation first : explain(scenario, settings, result, reruns, 1)) {
       NeededSteps needed = first.needed();
@@ -96,7 +96,7 @@ public final class FailureExplainer implements ClusterObserver {
   }
 
   private static List<FailureExplanation> explain(
-      ScenarioSpec given, RunSettings settings, RunResult result, Reruns reruns, int maxFailures) {
+      ScenarioSpec given, RunOptions settings, RunResult result, Reruns reruns, int maxFailures) {
     // Taking a step away says nothing about why a run differs from a real cluster.
     Set<String> seen = RunVerdict.seenTitles(given);
     boolean onlyDiffers =
@@ -107,7 +107,7 @@ public final class FailureExplainer implements ClusterObserver {
       return List.of();
     }
     ScenarioSpec scenario = withFixedSteps(ScenarioGenerator.concrete(given, result.seed()));
-    RunSettings quiet = settings.unwatched().withSeed(result.seed());
+    RunOptions quiet = settings.unwatched().withSeed(result.seed());
     var explainer = new FailureExplainer();
     var reasons = new ReasonWatch();
     if (!explainer
@@ -142,24 +142,24 @@ public final class FailureExplainer implements ClusterObserver {
               step.forNanos(),
               step.line(),
               step.mayFail(),
-              step.when()));
+              step.when(),
+              step.mayBeUntested()));
     }
-    return Provisos.keepingEnd(scenario).steps(steps).verdict(new ExpectedVerdict.Holds()).build();
+    return ScenarioEnd.keeping(scenario).steps(steps).verdict(new ExpectedVerdict.Holds()).build();
   }
 
   /**
    * Runs the scenario, and evaluates its failing conditions at the end of each tenth of a second.
    */
-  private RunResult repeat(ScenarioSpec scenario, RunSettings settings, RunResult original) {
+  private RunResult repeat(ScenarioSpec scenario, RunOptions settings, RunResult original) {
     List<String> broken =
         original.checks().stream()
             .filter(check -> check.outcome() == CheckResult.Outcome.BROKEN)
             .map(CheckResult::name)
             .toList();
     ScenarioRun run = ScenarioRun.open(scenario, settings.watchedBy(this));
-    for (StatedClaim stated : scenario.statedClaims()) {
-      Claim claim = stated.claim();
-      if (broken.contains(stated.title())) {
+    for (Claim claim : scenario.expect().claims()) {
+      if (broken.contains(claim.title())) {
         ConditionWatch.start(
             run.stage().cluster(), claim.that(), sample -> saw(claim.that(), sample));
       }

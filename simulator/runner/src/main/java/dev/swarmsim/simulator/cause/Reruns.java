@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.cause;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.cluster.reason.FailureReason;
 import dev.swarmsim.simulator.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -74,7 +74,7 @@ final class Reruns {
     return runs > MAX_RUNS / 2 || events > maxEvents / 2;
   }
 
-  Rerun run(ScenarioSpec scenario, RunSettings settings) {
+  Rerun run(ScenarioSpec scenario, RunOptions settings) {
     if (runs >= MAX_RUNS || events + eventsOfWholeRun > maxEvents || stopped.getAsBoolean()) {
       throw new ExhaustedException();
     }
@@ -82,7 +82,7 @@ final class Reruns {
     runs++;
     events += EVENTS_PER_MACHINE * scenario.cluster().names().size();
     try {
-      RunResult result = ScenarioRun.run(scenario, settings.watchedBy(reasons));
+      RunResult result = ScenarioRunner.run(scenario, settings.watchedBy(reasons));
       events += result.events();
       return new Rerun(result.held(), result.checks(), reasons.failures(), reasons.untested());
     } catch (IllegalStateException | IllegalArgumentException unplayable) {

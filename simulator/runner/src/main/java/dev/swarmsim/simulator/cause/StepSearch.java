@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.cause;
 
 import dev.swarmsim.simulator.cause.NeededSteps.Finding;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.reason.FailureReason;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Reroll;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
@@ -40,7 +40,7 @@ final class StepSearch {
   private static final int CONTINUATIONS = 12;
 
   private final ScenarioSpec scenario;
-  private final RunSettings settings;
+  private final RunOptions settings;
   private final Reruns reruns;
   private final FailureReason failure;
   private final Map<String, FaultBegan> begun;
@@ -60,7 +60,7 @@ final class StepSearch {
    */
   StepSearch(
       ScenarioSpec scenario,
-      RunSettings settings,
+      RunOptions settings,
       Reruns reruns,
       FailureReason failure,
       Map<String, FaultBegan> begun) {
@@ -170,7 +170,7 @@ final class StepSearch {
     ScenarioSpec resolved =
         scenario.but().steps(kept.stream().map(this::resolved).toList()).build();
     for (int salt = 1; salt <= CONTINUATIONS && !reruns.isHalfSpent(); salt++) {
-      RunSettings other = pastFailure().rerolled(new Reroll(fromNanos, salt));
+      RunOptions other = pastFailure().rerolled(new Reroll(fromNanos, salt));
       if (failsAlike(reruns.run(resolved, other), failure)) {
         return true;
       }
@@ -223,7 +223,7 @@ final class StepSearch {
         Set.copyOf(removed), key -> reruns.run(lacking(plus(removed, laterFaults)), pastFailure()));
   }
 
-  private RunSettings pastFailure() {
+  private RunOptions pastFailure() {
     return settings.until(failure.check().timeNanos().orElseThrow() + SLACK_NANOS);
   }
 

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.diagnosis;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.UntestedCheck;
@@ -11,13 +10,14 @@ import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Observer that notes the reason of each check that fails. Add it before the cluster boots. */
-public final class ReasonWatch implements ClusterObserver {
+public final class ReasonWatch implements Observer {
   private final List<FailureReason> failures = new ArrayList<>();
   private final List<UntestedCheck> untested = new ArrayList<>();
   private LeaderLoss leaderLoss;

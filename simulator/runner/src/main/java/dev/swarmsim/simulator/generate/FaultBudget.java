@@ -48,7 +48,8 @@ final class FaultBudget {
     return (int)
         commands.stream()
             .filter(step ->
-                step.action() instanceof Action.Docker docker
+                step.action() instanceof Action.Command docker
+                    && docker.isDocker()
                     && docker.command().startsWith(beginning))
             .count();
   }

@@ -7,7 +7,7 @@ import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.scenario.ScenarioEnd;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
@@ -85,7 +85,7 @@ public final class ScenarioGenerator {
     steps.addAll(faults(commands));
     // At equal times the file's steps come first, then commands, then faults.
     steps.sort(Comparator.comparingLong(Step::atNanos));
-    return Provisos.keepingEnd(scenario)
+    return ScenarioEnd.keeping(scenario)
         .seed(streams.seed())
         .swarm(Optional.empty())
         .steps(steps)

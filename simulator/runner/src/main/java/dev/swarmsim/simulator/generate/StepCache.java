@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.generate;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -31,7 +31,7 @@ final class StepCache {
     }
     Step step = cache.steps().get(text);
     if (step == null) {
-      step = ScenarioParser.ofSyntax(cluster.orchestrator()).step(cluster, text, "", 0);
+      step = ScenarioReader.ofSyntax(cluster.orchestrator()).step(cluster, text, "", 0);
       cache.steps().put(text, step);
     }
     return step;

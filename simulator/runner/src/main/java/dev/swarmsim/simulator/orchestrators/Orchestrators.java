@@ -1,17 +1,17 @@
 package dev.swarmsim.simulator.orchestrators;
 
 import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.ClusterTerminal;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.kube.plugin.KubePlugin;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Dialect;
+import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.Dialects;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
 import dev.swarmsim.simulator.swarm.SwarmPlugin;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,8 @@ public final class Orchestrators {
                   .map(plugin -> new Row(plugin.profile(), () -> plugin)))
           .toList();
 
-  private static final Dialects DIALECTS =
+  /** The checks and commands that each orchestrator accepts in a scenario. */
+  public static final Dialects DIALECTS =
       new Dialects() {
         @Override
         public List<OrchestratorProfile> profiles() {
@@ -102,11 +103,9 @@ public final class Orchestrators {
         .get();
   }
 
-  /** Returns a parser that validates check names, commands and their flags. */
-  public static ScenarioParser parser() {
-    return new ScenarioParser(
-        DIALECTS,
-        text -> plugin(ofImported(text)).imported(text).orElseGet(() -> SwarmFile.parse(text)));
+  /** Parses a file that {@code swarmsim import} has written. */
+  public static ImportedCluster imported(String text) {
+    return plugin(ofImported(text)).imported(text).orElseGet(() -> SwarmFile.parse(text));
   }
 
   /** Returns the orchestrator that the format of an imported file names, or else the default. */
@@ -115,8 +114,8 @@ public final class Orchestrators {
     return named(format.lookingAt() ? format.group(1) : "").orElse(profiles().getFirst());
   }
 
-  /** Opens a stage with a scenario's cluster and orchestrator; see {@link SimStage#open}. */
-  public static SimStage open(ScenarioSpec scenario, RunSettings settings, long beginsNanos) {
-    return SimStage.open(plugin(scenario.orchestrator()), scenario, settings, beginsNanos);
+  /** Opens a stage with a scenario's cluster and orchestrator; see {@link WorldStage#open}. */
+  public static WorldStage open(ScenarioSpec scenario, RunOptions settings, long beginsNanos) {
+    return WorldStage.open(plugin(scenario.orchestrator()), scenario, settings, beginsNanos);
   }
 }

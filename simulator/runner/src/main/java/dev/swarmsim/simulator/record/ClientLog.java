@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.history.HistoryChecker;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.Expectations.History;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Collects the operations of a run's clients for display. */
-public final class ClientLog implements ClusterObserver {
+public final class ClientLog implements Observer {
   private final List<ClientOperation> operations = new ArrayList<>();
 
   /** Creates an empty log. */

@@ -1,11 +1,9 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.Optional;
 
 /**
@@ -36,44 +34,19 @@ public final class Determinism {
   /**
    * Runs a scenario with two sets of options that must give the same trace, such as the two wires.
    *
-   * @param options options of the first run
    * @param other options of the second run; their observers are ignored
    */
-  public static Proof prove(ScenarioSpec scenario, RunOptions options, RunOptions other) {
-    return compare(scenario, options.toSettings(), other.toSettings());
-  }
-
-  /**
-   * Like {@link #prove(ScenarioSpec, RunOptions, RunOptions)}.
-   *
-   * <p>Internal: not a supported API.
-   */
-  public static Proof compare(ScenarioSpec scenario, RunSettings settings, RunSettings other) {
+  public static Proof prove(ScenarioSpec scenario, RunOptions settings, RunOptions other) {
     TraceBuffer first = TraceBuffer.whole();
     TraceBuffer second = TraceBuffer.whole();
-    RunResult one = ScenarioRun.run(scenario, settings.watchedBy(first));
-    RunSettings again = other.unwatched().watchedBy(second);
-    RunResult two = ScenarioRun.run(scenario, again);
+    RunResult one = ScenarioRunner.run(scenario, settings.watchedBy(first));
+    RunOptions again = other.unwatched().watchedBy(second);
+    RunResult two = ScenarioRunner.run(scenario, again);
     return new Proof(one, two, Difference.between(first, second));
   }
 
   /** Runs a scenario twice and returns the first difference, if any. */
   public static Optional<Difference> check(ScenarioSpec scenario, RunOptions options) {
     return prove(scenario, options).difference();
-  }
-
-  /** Like {@link #prove(ScenarioSpec, RunOptions)}. */
-  public static Proof prove(Scenario scenario, RunOptions options) {
-    return prove(scenario.toSpec(), options);
-  }
-
-  /** Like {@link #prove(ScenarioSpec, RunOptions, RunOptions)}. */
-  public static Proof prove(Scenario scenario, RunOptions options, RunOptions other) {
-    return prove(scenario.toSpec(), options, other);
-  }
-
-  /** Like {@link #check(ScenarioSpec, RunOptions)}. */
-  public static Optional<Difference> check(Scenario scenario, RunOptions options) {
-    return check(scenario.toSpec(), options);
   }
 }

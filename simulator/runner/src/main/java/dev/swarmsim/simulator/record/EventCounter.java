@@ -1,16 +1,16 @@
 package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.Action;
 import java.util.TreeMap;
 
 /** Observer that collects the {@link Counters} of a run. */
-final class EventCounter implements ClusterObserver {
+final class EventCounter implements Observer {
   private long events;
   private long delivered;
   private long steps;

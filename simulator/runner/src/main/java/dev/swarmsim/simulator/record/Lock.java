@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
@@ -31,7 +31,7 @@ public final class Lock {
    */
   static ScenarioSpec concrete(
       ScenarioSpec scenario,
-      RunSettings options,
+      RunOptions options,
       long seed,
       List<FaultBegan> began,
       SortedMap<String, String> files) {

@@ -2,17 +2,17 @@ package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Input;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.FaultEnded;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
 /** Collects the annotations of a {@link TraceLevel#FULL} trace. */
-final class Remarks implements ClusterObserver {
+final class Remarks implements Observer {
   private static final int MAX_LENGTH = 400;
 
   private final List<Remark> remarks = new ArrayList<>();

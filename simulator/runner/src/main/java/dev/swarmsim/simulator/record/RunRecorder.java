@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.ScenarioEnd;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.verdict.RunVerdict;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  */
 public final class RunRecorder {
   private final ScenarioSpec scenario;
-  private final RunSettings options;
+  private final RunOptions options;
   private final TraceLevel level;
   private final TraceBuffer trace;
   private final Remarks remarks = new Remarks();
@@ -30,7 +30,7 @@ public final class RunRecorder {
   private final LockInputs lockInputs = new LockInputs();
 
   /** Collects the resolved steps and file contents for the lock file. */
-  private static final class LockInputs implements ClusterObserver {
+  private static final class LockInputs implements Observer {
     private final List<FaultBegan> began = new ArrayList<>();
     private final SortedMap<String, String> files = new TreeMap<>();
 
@@ -50,7 +50,7 @@ public final class RunRecorder {
    *
    * @param options the options of that run
    */
-  public RunRecorder(ScenarioSpec scenario, RunSettings options, TraceLevel level) {
+  public RunRecorder(ScenarioSpec scenario, RunOptions options, TraceLevel level) {
     this.scenario = ScenarioGenerator.concrete(scenario, options.seed().orElse(scenario.seed()));
     this.options = options;
     this.level = level;
@@ -59,14 +59,14 @@ public final class RunRecorder {
 
   /** Runs and records a scenario. */
   public static Recording record(
-      ScenarioSpec scenario, RunSettings options, TraceLevel level, Consumer<RunLogLine> log) {
+      ScenarioSpec scenario, RunOptions options, TraceLevel level, Consumer<RunLogLine> log) {
     var recorder = new RunRecorder(scenario, options, level);
-    return recorder.recording(ScenarioRun.run(scenario, recorder.watching().loggedTo(log)));
+    return recorder.recording(ScenarioRunner.run(scenario, recorder.watching().loggedTo(log)));
   }
 
   /** Returns the run options with this recorder's observers added. */
-  public RunSettings watching() {
-    RunSettings watched = options.watchedBy(trace).watchedBy(counting).watchedBy(lockInputs);
+  public RunOptions watching() {
+    RunOptions watched = options.watchedBy(trace).watchedBy(counting).watchedBy(lockInputs);
     return level == TraceLevel.FULL ? watched.watchedBy(remarks) : watched;
   }
 
@@ -74,7 +74,7 @@ public final class RunRecorder {
   public Recording recording(RunResult result) {
     ScenarioSpec lock =
         Lock.concrete(
-            Provisos.forFile(scenario, result.virtualNanos()),
+            ScenarioEnd.forFile(scenario, result.virtualNanos()),
             options,
             result.seed(),
             lockInputs.began,

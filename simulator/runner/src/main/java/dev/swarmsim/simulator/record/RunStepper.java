@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.raft.Effect;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  */
 public final class RunStepper {
   private final ScenarioSpec scenario;
-  private final RunSettings options;
+  private final RunOptions options;
   private final Consumer<RunLogLine> log;
   private ScenarioRun run;
   private TraceBuffer trace;
@@ -35,7 +35,7 @@ public final class RunStepper {
   private long steps;
 
   /** Counts the occurrences of each kind of breakpoint. */
-  private static final class BreakpointHits implements ClusterObserver {
+  private static final class BreakpointHits implements Observer {
     private long faults;
     private long elections;
     private long violations;
@@ -78,7 +78,7 @@ public final class RunStepper {
    *
    * @param log receives log lines when moving forward, but not during a rerun
    */
-  public RunStepper(ScenarioSpec scenario, RunSettings options, Consumer<RunLogLine> log) {
+  public RunStepper(ScenarioSpec scenario, RunOptions options, Consumer<RunLogLine> log) {
     this.scenario = scenario;
     this.options = options;
     this.log = log;
@@ -91,7 +91,7 @@ public final class RunStepper {
     steps = 0;
     trace = TraceBuffer.whole();
     hits = new BreakpointHits();
-    RunSettings watched = options.watchedBy(trace).watchedBy(hits);
+    RunOptions watched = options.watchedBy(trace).watchedBy(hits);
     run = ScenarioRun.open(scenario, watched.loggedTo(line -> listener.accept(line)));
   }
 

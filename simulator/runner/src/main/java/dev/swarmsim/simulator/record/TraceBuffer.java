@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.machine.TraceHash;
+import dev.swarmsim.simulator.run.Observer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * In-memory trace that retains all records, or the latest ones in a ring buffer. Uses 32 bytes per
  * record and 8 per checkpoint; a full ring reuses its memory.
  */
-public final class TraceBuffer implements ClusterObserver, Track {
+public final class TraceBuffer implements Observer, Track {
   private static final int CHUNK = 4096;
 
   private final long maxChunks;

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
-import dev.swarmsim.simulator.scenario.ClusterPlan;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -80,10 +79,5 @@ public record RunResult(
     return Optional.of(name)
         .filter(title -> title.startsWith(title("")))
         .map(title -> title.substring(title("").length()));
-  }
-
-  /** Like {@link #failure(ClusterLayout)}. */
-  public Optional<Failure> failure(ClusterPlan cluster) {
-    return failure(cluster.toLayout());
   }
 }

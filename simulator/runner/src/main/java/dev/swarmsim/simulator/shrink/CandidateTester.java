@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ final class CandidateTester {
   private static final Trial.Result NOTHING = new Trial.Result(Optional.empty(), true, "", 0);
 
   private final Trial trial;
-  private final ScenarioParser reader;
+  private final ScenarioReader reader;
   private final Symptom symptom;
   private final OrderedExecutor workers;
   private final Listener listener;
@@ -52,7 +52,7 @@ final class CandidateTester {
 
   CandidateTester(
       Trial trial,
-      ScenarioParser reader,
+      ScenarioReader reader,
       OrderedExecutor workers,
       Reproduction first,
       Symptom symptom,

@@ -39,7 +39,9 @@ final class EarlierHealing implements Pass {
   }
 
   private static ScenarioSpec healing(ScenarioSpec from, LivenessPlan plan, long healNanos) {
-    var earlier = new LivenessPlan(healNanos, plan.core(), plan.withinNanos(), plan.line());
+    var earlier =
+        new LivenessPlan(
+            healNanos, plan.core(), plan.withinNanos(), plan.mayBeUntested(), plan.line());
     ScenarioSpec healed = from.but().liveness(Optional.of(earlier)).build();
     return ScenarioEdits.endingAfter(healed, earlier.endNanos());
   }

@@ -51,12 +51,6 @@ final class FewerExpectations implements Pass {
 
   private static Expectations without(Expectations from, boolean history) {
     return new Expectations(
-        from.checks(),
-        from.always(),
-        from.never(),
-        from.at(),
-        from.eventually(),
-        List.of(),
-        history ? Optional.empty() : from.history());
+        from.checks(), from.claims(), List.of(), history ? Optional.empty() : from.history());
   }
 }

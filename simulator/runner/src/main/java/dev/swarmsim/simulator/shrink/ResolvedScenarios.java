@@ -1,16 +1,15 @@
 package dev.swarmsim.simulator.shrink;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.scenario.ScenarioEnd;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,13 +32,13 @@ public final class ResolvedScenarios {
    *     inlined files
    */
   public static List<ScenarioSpec> of(
-      ScenarioSpec scenario, WorldTrial.Runs runs, RunSettings options) {
+      ScenarioSpec scenario, WorldTrial.Runs runs, RunOptions options) {
     ScenarioSpec drawn = ScenarioGenerator.concrete(scenario, scenario.seed());
     ScenarioSpec holding = drawn.but().verdict(new ExpectedVerdict.Holds()).build();
     var seen = new Seen();
     try {
       RunResult result = runs.run(holding, options.withSeed(holding.seed()).watchedBy(seen));
-      holding = Provisos.forFile(holding, result.virtualNanos());
+      holding = ScenarioEnd.forFile(holding, result.virtualNanos());
     } catch (IllegalStateException | IllegalArgumentException | NullPointerException expected) {
       // The failure may be a simulator bug; the steps before it are still recorded.
     }
@@ -53,7 +52,7 @@ public final class ResolvedScenarios {
   }
 
   /** Records the resolved steps and the files that a run reads. */
-  private static final class Seen implements ClusterObserver {
+  private static final class Seen implements Observer {
     private final Map<String, FaultBegan> begun = new TreeMap<>();
     private final SortedMap<String, String> files = new TreeMap<>();
 
@@ -94,23 +93,11 @@ public final class ResolvedScenarios {
   private static ScenarioSpec withTimedClaims(
       ScenarioSpec scenario, Map<String, FaultBegan> begun) {
     var claims = new ArrayList<Claim>();
-    for (StatedClaim stated : scenario.statedClaims()) {
-      Claim claim =
-          stated.startingAt(
-              stated
-                  .fromStep()
-                  .map(begun::get)
-                  .map(FaultBegan::timeNanos)
-                  .orElse(stated.claim().fromNanos()));
-      long to = stated.toStep().map(begun::get).map(FaultBegan::timeNanos).orElse(claim.toNanos());
-      claims.add(
-          new Claim(
-              claim.form(),
-              claim.fromNanos(),
-              claim.deadlineNanos(),
-              to,
-              claim.that(),
-              claim.line()));
+    for (Claim stated : scenario.expect().claims()) {
+      Optional<Long> from = stated.fromStep().map(begun::get).map(FaultBegan::timeNanos);
+      Optional<Long> to = stated.toStep().map(begun::get).map(FaultBegan::timeNanos);
+      Claim timed = stated.startingAt(from.orElse(stated.fromNanos()));
+      claims.add(to.map(timed::endingAt).orElse(timed));
     }
     return scenario
         .but()

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.LinkFault;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.scenario.ScenarioEnd;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +60,7 @@ final class ScenarioEdits {
     return scenario
         .but()
         .endsNanos(standard >= failureNanos ? standard : next)
-        .provisos(scenario.provisos().with(Provisos.End.BY_TIME))
+        .end(ScenarioEnd.BY_TIME)
         .build();
   }
 
@@ -86,17 +86,17 @@ final class ScenarioEdits {
               step.forNanos(),
               line,
               step.mayFail(),
-              step.when()));
+              step.when(),
+              false));
     }
     // What may go untested has no effect on a failure.
-    List<StatedClaim> claims =
-        scenario.statedClaims().stream()
-            .map(one -> new StatedClaim(one.claim(), one.fromStep(), one.toStep(), false))
-            .toList();
+    Expectations expect = scenario.expect();
     return scenario
         .but()
         .steps(steps)
-        .provisos(new Provisos(claims, Set.of(), Set.of(), scenario.provisos().end()))
+        .expect(expect.withClaims(expect.claims().stream().map(Claim::required).toList()))
+        .seen(scenario.seen())
+        .replay(scenario.replay())
         .build();
   }
 
@@ -123,18 +123,19 @@ final class ScenarioEdits {
 
   private static Step copy(
       Step step, Optional<String> id, long atNanos, Action action, Optional<Long> forNanos) {
-    return new Step(id, atNanos, action, forNanos, step.line(), step.mayFail(), step.when());
+    return new Step(
+        id,
+        atNanos,
+        action,
+        forNanos,
+        step.line(),
+        step.mayFail(),
+        step.when(),
+        step.mayBeUntested());
   }
 
   /** Returns the expectations with other named checks. */
   static Expectations checking(Expectations expect, List<Expectations.NamedCheck> checks) {
-    return new Expectations(
-        checks,
-        expect.always(),
-        expect.never(),
-        expect.at(),
-        expect.eventually(),
-        expect.sometimes(),
-        expect.history());
+    return new Expectations(checks, expect.claims(), expect.sometimes(), expect.history());
   }
 }

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.Fault;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.text.Durations;
@@ -53,10 +52,5 @@ public record ScenarioSize(int faults, int commands, int clients, int nodes, lon
         Prose.count(nodes, "node"),
         Durations.format(
             TimeUnit.MILLISECONDS.toNanos(TimeUnit.NANOSECONDS.toMillis(virtualNanos))));
-  }
-
-  /** Like {@link #of(ScenarioSpec, long)}. */
-  public static ScenarioSize of(Scenario scenario, long endNanos) {
-    return of(scenario.toSpec(), endNanos);
   }
 }

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.shrink;
 
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 
 /**
  * The result of shrinking.
@@ -16,7 +16,7 @@ import dev.swarmsim.simulator.scenario.Scenario;
  * @param steady whether three more runs left equal traces
  */
 public record ShrinkResult(
-    Scenario scenario,
+    ScenarioSpec scenario,
     Failure failure,
     ScenarioSize before,
     ScenarioSize after,

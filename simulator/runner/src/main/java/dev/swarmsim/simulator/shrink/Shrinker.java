@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class Shrinker {
   private final Trial trial;
   private final Function<ScenarioSpec, List<ScenarioSpec>> concrete;
   private final KeptSteps.Search causes;
-  private final ScenarioParser reader;
+  private final ScenarioReader reader;
   private final OrderedExecutor workers;
   private final Consumer<Progress> listener;
 
@@ -55,7 +55,7 @@ public final class Shrinker {
       Trial trial,
       Function<ScenarioSpec, List<ScenarioSpec>> concrete,
       KeptSteps.Search causes,
-      ScenarioParser reader,
+      ScenarioReader reader,
       OrderedExecutor workers,
       Consumer<Progress> listener) {
     this.trial = trial;
@@ -71,13 +71,13 @@ public final class Shrinker {
    *
    * @return the result; empty if the scenario does not fail
    */
-  public Optional<ShrunkScenario> shrink(ScenarioSpec scenario) {
+  public Optional<ShrinkResult> shrink(ScenarioSpec scenario) {
     Trial.Result ran = trial.run(scenario);
     return ran.failure()
         .map(failure -> shrink(new CandidateTester.Reproduction(scenario, ran), failure));
   }
 
-  private ShrunkScenario shrink(CandidateTester.Reproduction first, Failure failure) {
+  private ShrinkResult shrink(CandidateTester.Reproduction first, Failure failure) {
     var round = new Round();
     var tester =
         new CandidateTester(
@@ -118,7 +118,7 @@ public final class Shrinker {
     }
     round.pass(SwitchWire.standard());
     CandidateTester.Reproduction best = tester.reproduction();
-    return new ShrunkScenario(
+    return new ShrinkResult(
         RegressionScenario.of(best),
         best.ran().failure().orElseThrow(),
         ScenarioSize.of(

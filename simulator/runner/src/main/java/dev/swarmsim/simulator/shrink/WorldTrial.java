@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.shrink;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.Optional;
 
 /**
@@ -14,19 +14,19 @@ import java.util.Optional;
  */
 public final class WorldTrial implements Trial {
   private final Runs runs;
-  private final RunSettings options;
+  private final RunOptions options;
 
-  /** Runs one scenario, as {@link ScenarioRun#run} does. */
+  /** Runs one scenario, as {@link ScenarioRunner#run} does. */
   @FunctionalInterface
   public interface Runs {
     /** Runs a scenario to its verdict. */
-    RunResult run(ScenarioSpec scenario, RunSettings options);
+    RunResult run(ScenarioSpec scenario, RunOptions options);
   }
 
   /**
    * @param options run options, such as a planted bug; each scenario keeps its own seed
    */
-  public WorldTrial(Runs runs, RunSettings options) {
+  public WorldTrial(Runs runs, RunOptions options) {
     this.runs = runs;
     this.options = options;
   }
@@ -34,7 +34,7 @@ public final class WorldTrial implements Trial {
   @Override
   public Result run(ScenarioSpec scenario) {
     var reasons = new ReasonWatch();
-    RunSettings seeded = options.withSeed(scenario.seed()).watchedBy(reasons);
+    RunOptions seeded = options.withSeed(scenario.seed()).watchedBy(reasons);
     try {
       RunResult result = runs.run(scenario, seeded);
       long broken =

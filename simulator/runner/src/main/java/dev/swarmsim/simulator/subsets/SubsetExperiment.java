@@ -1,9 +1,8 @@
 package dev.swarmsim.simulator.subsets;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NetworkModel;
@@ -63,10 +62,10 @@ public final class SubsetExperiment implements QuorumExperiment {
     if (alive.isEmpty()) {
       return new Outcome(crashed, false);
     }
-    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT.withSeed(seed), 0);
+    WorldStage stage = Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(seed), 0);
     stage.crash(crashed);
     stage.runFor(ELECTIONS_NANOS);
-    Stage.Printed printed =
+    WorldStage.Printed printed =
         stage.commands().run(orchestrator.client(), alive.getFirst(), write, WRITE_TIMEOUT_NANOS);
     return new Outcome(crashed, printed.exitCode() == 0);
   }

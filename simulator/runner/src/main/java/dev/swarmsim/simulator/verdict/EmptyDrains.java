@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.verdict;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 
 /** Warns if a step drains a node that has nothing to evict, like a fault without an effect. */
-record EmptyDrains(SimCluster cluster) implements ClusterObserver {
+record EmptyDrains(SimCluster cluster) implements Observer {
   @Override
   public void faultBegan(FaultBegan step) {
     for (String node : ActionTargets.drained(step.action(), cluster.view().names())) {

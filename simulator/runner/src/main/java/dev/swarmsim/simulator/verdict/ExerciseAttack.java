@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.verdict;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.evaluator.Scorecard;
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -62,7 +62,7 @@ public record ExerciseAttack(List<Trial> trials) {
    * Runs the solution, and returns a task for each trial. The tasks share nothing, so a caller may
    * run them on several threads.
    */
-  public static List<Supplier<Trial>> plan(ScenarioSpec scenario, RunSettings settings) {
+  public static List<Supplier<Trial>> plan(ScenarioSpec scenario, RunOptions settings) {
     ScenarioRun solving = ScenarioRun.open(scenario, settings);
     Optional<ExercisePlay> solved = solve(solving);
     if (solved.isEmpty()) {
@@ -85,7 +85,7 @@ public record ExerciseAttack(List<Trial> trials) {
   /** Runs all trials on the caller's thread. */
   public static ExerciseAttack of(ScenarioSpec scenario) {
     return new ExerciseAttack(
-        plan(scenario, RunSettings.DEFAULT).stream().map(Supplier::get).toList());
+        plan(scenario, RunOptions.DEFAULT).stream().map(Supplier::get).toList());
   }
 
   /** Runs an exercise until it is judged, and returns it if it is solved then. */
@@ -98,7 +98,7 @@ public record ExerciseAttack(List<Trial> trials) {
 
   private static Trial attempt(
       ScenarioSpec scenario,
-      RunSettings settings,
+      RunOptions settings,
       Exercise.Answer solution,
       String machine,
       RepairDamage damage) {
@@ -108,7 +108,7 @@ public record ExerciseAttack(List<Trial> trials) {
     var answer = new Exercise.Answer("", 0, atNanos + EFFECT_NANOS, lines);
     var ends = new ArrayList<CommandEnd>();
     var observer =
-        new ClusterObserver() {
+        new Observer() {
           @Override
           public void commandEnded(CommandEnd end) {
             if (end.startNanos() == atNanos) {

@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.verdict;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.cluster.evaluator.Scorecard;
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Goal;
@@ -36,7 +36,7 @@ public final class ExerciseVerdict {
   /** The pause before each line of a solution. */
   private static final long TYPING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Exercise exercise;
   private final Ledger ledger;
   private final EventQueue queue;
@@ -46,7 +46,7 @@ public final class ExerciseVerdict {
   private boolean handedIn;
   private boolean waited;
 
-  ExerciseVerdict(SimStage stage, Exercise exercise, Ledger ledger) {
+  ExerciseVerdict(WorldStage stage, Exercise exercise, Ledger ledger) {
     this.stage = stage;
     this.exercise = exercise;
     this.ledger = ledger;
@@ -188,7 +188,7 @@ public final class ExerciseVerdict {
         ScenarioRun.open(
             scenario.with(
                 exercise.answeredBy(new Exercise.Answer("", 0, exercise.startNanos(), List.of()))),
-            RunSettings.DEFAULT);
+            RunOptions.DEFAULT);
     ExerciseVerdict other = idle.exercise().orElseThrow();
     while (!other.wasSolved() && idle.step()) {
       // Nothing is typed.

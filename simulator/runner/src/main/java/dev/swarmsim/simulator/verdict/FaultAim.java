@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.verdict;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.FaultInjected;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Capability;
@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Records which workloads the faults and drains of a run hit, and which they miss. */
-final class FaultAim implements ClusterObserver {
-  private final SimStage stage;
+final class FaultAim implements Observer {
+  private final WorldStage stage;
 
   /** By workload, the most replicas that one step has hit. */
   private final Map<String, Integer> hit = new TreeMap<>();
@@ -32,7 +32,7 @@ final class FaultAim implements ClusterObserver {
 
   private boolean anyStep;
 
-  FaultAim(SimStage stage) {
+  FaultAim(WorldStage stage) {
     this.stage = stage;
     stage.watchedBy(this);
   }

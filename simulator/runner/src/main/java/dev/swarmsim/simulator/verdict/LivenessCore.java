@@ -4,8 +4,8 @@ import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.run.Observer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
  * the current voters is not enough, because a membership change may be in progress. If no core
  * exists, the swarm is not expected to recover.
  */
-final class LivenessCore implements ClusterObserver {
+final class LivenessCore implements Observer {
   private static final int MAX_CANDIDATES = 12;
 
   private final QuorumRule rule;

@@ -4,11 +4,11 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.FaultInjected;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * ScenarioCatalogue#marks()}. It derives those about Raft from the members' steps, and the
  * orchestrator reports the others. They cost nothing in a run that does not count them.
  */
-public final class Marks implements ClusterObserver {
+public final class Marks implements Observer {
   private final SortedMap<String, Long> counts = new TreeMap<>();
   private final Map<String, Effect.Role> roles = new TreeMap<>();
   private final Map<String, Long> lastIndex = new HashMap<>();

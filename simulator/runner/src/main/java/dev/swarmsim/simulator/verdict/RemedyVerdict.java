@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.verdict;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.WorkloadSetup;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ReplayPlan;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -24,12 +24,12 @@ final class RemedyVerdict {
   private static final int PLACEMENTS = 4;
 
   private final ScenarioSpec scenario;
-  private final RunSettings settings;
+  private final RunOptions settings;
   private final Set<String> goals;
   private final ScenarioRun control;
   private final Optional<CheckResult> failedGoal;
 
-  private RemedyVerdict(ScenarioSpec scenario, RunSettings settings) {
+  private RemedyVerdict(ScenarioSpec scenario, RunOptions settings) {
     this.scenario = scenario;
     this.settings = settings.unwatched();
     this.goals = RunVerdict.expectedTitles(scenario);
@@ -39,7 +39,7 @@ final class RemedyVerdict {
   }
 
   /** Runs a scenario without its remedy; empty if it has none. */
-  static Optional<RemedyVerdict> of(ScenarioSpec scenario, RunSettings settings) {
+  static Optional<RemedyVerdict> of(ScenarioSpec scenario, RunOptions settings) {
     return scenario.replay().isPresent() && scenario.steps().stream().anyMatch(ReplayPlan::isRemedy)
         ? Optional.of(new RemedyVerdict(scenario, settings))
         : Optional.empty();
@@ -75,7 +75,7 @@ final class RemedyVerdict {
   }
 
   /** Adds the check {@link #TITLE}, unless the run with the remedy has failed anyway. */
-  void decide(SimStage stage, SeenWatch.Observed own, Ledger ledger) {
+  void decide(WorldStage stage, SeenWatch.Observed own, Ledger ledger) {
     if (ledger.results().stream()
         .anyMatch(check -> check.outcome() == CheckResult.Outcome.BROKEN)) {
       return;

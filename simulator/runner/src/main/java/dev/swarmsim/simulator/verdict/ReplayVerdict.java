@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.simulator.cluster.ClusterEvents;
 import dev.swarmsim.simulator.cluster.OutageComparison;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.WorkloadEvent;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.simulator.text.Prose;
@@ -22,13 +22,13 @@ final class ReplayVerdict {
   static final String OUTAGE = "the run replays the outage";
 
   private final ScenarioSpec scenario;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Ledger ledger;
 
   /** The number of the first check under {@code seen}; the others follow it. */
   private final int firstNumber;
 
-  ReplayVerdict(ScenarioSpec scenario, SimStage stage, Ledger ledger) {
+  ReplayVerdict(ScenarioSpec scenario, WorldStage stage, Ledger ledger) {
     this.scenario = scenario;
     this.stage = stage;
     this.ledger = ledger;
@@ -37,7 +37,7 @@ final class ReplayVerdict {
     scenario.seenEvents().forEach(event -> ledger.enter(event.title(), event.line()));
   }
 
-  void close(SeenWatch.Observed own, RunSettings settings) {
+  void close(SeenWatch.Observed own, RunOptions settings) {
     Optional<RemedyVerdict> control = RemedyVerdict.of(scenario, settings);
     SeenWatch.Observed outage = control.flatMap(RemedyVerdict::outage).orElse(own);
     decideConditions(outage.comparison());

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.verdict;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
 import dev.swarmsim.simulator.diagnosis.PendingReaction;
 import dev.swarmsim.simulator.diagnosis.ReactionWait;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Claim;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.scenario.ScenarioEnd;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 final class RunEnd {
   private final ScenarioSpec scenario;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final RunLoop loop;
   private final ExpectationWatch expectations;
   private final long untilNanos;
@@ -28,7 +28,7 @@ final class RunEnd {
 
   RunEnd(
       ScenarioSpec scenario,
-      SimStage stage,
+      WorldStage stage,
       RunLoop loop,
       ExpectationWatch expectations,
       long untilNanos) {
@@ -37,7 +37,7 @@ final class RunEnd {
     this.loop = loop;
     this.expectations = expectations;
     this.untilNanos = untilNanos;
-    this.fixed = Provisos.hasOwnEnd(scenario) || scenario.replay().isPresent();
+    this.fixed = ScenarioEnd.isFixed(scenario) || scenario.replay().isPresent();
     var conditions = new ArrayList<Condition>();
     for (Claim claim : scenario.expect().claims()) {
       if (claim.toNanos() == Long.MAX_VALUE) {

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.verdict;
 
 import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.cluster.stage.ClusterFormationException;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.cluster.steps.StepContext;
@@ -15,6 +14,7 @@ import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -42,7 +42,7 @@ final class RunLoop {
   private static final int MAX_ASSUMPTIONS = 5;
 
   private final ScenarioSpec scenario;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final StepContext context;
   private final Infrastructure infrastructure;
   private final long endsNanos;
@@ -60,7 +60,7 @@ final class RunLoop {
    * @param scenario without random choices
    * @param endsNanos when to stop at the earliest; it may be before the scenario's end
    */
-  RunLoop(ScenarioSpec scenario, SimStage stage, long endsNanos) {
+  RunLoop(ScenarioSpec scenario, WorldStage stage, long endsNanos) {
     this.stage = stage;
     this.scenario = scenario;
     this.context = stage.commands().stepContext();
@@ -68,7 +68,6 @@ final class RunLoop {
     this.endsNanos = endsNanos;
     this.budget = new EventBudget(scenario.limits(), scenario.cluster().nodes().size());
     this.steps = runner(context);
-    steps.apply(scenario.provisos());
 
     ledger.onFailure(stage.cluster().setup().events()::checkFailed);
     scenario.expect().checks().forEach(check -> enter(check.name(), check.line()));

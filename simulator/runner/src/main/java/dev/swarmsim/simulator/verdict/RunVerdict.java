@@ -92,7 +92,7 @@ public record RunVerdict(
   /** Returns the names of the checks that are the user's expectations. */
   static Set<String> expectedTitles(ScenarioSpec scenario) {
     Set<String> titles = seenTitles(scenario);
-    scenario.statedClaims().forEach(claim -> titles.add(claim.title()));
+    scenario.expect().claims().forEach(claim -> titles.add(claim.title()));
     if (scenario.exercise().isPresent()) {
       titles.add(ExerciseVerdict.NOT_BY_WAITING);
       scenario.goals().forEach(goal -> titles.add(ExerciseVerdict.title(goal)));

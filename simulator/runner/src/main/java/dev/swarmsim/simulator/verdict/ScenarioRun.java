@@ -1,9 +1,7 @@
 package dev.swarmsim.simulator.verdict;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
 import dev.swarmsim.simulator.cluster.steps.HistoryWatch;
 import dev.swarmsim.simulator.cluster.steps.StepVerdict;
@@ -11,10 +9,13 @@ import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
+import dev.swarmsim.simulator.scenario.Criterion;
+import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
-import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -36,7 +37,7 @@ public final class ScenarioRun {
       "every expectation was decided before the first random fault or command";
 
   private final ScenarioSpec scenario;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final RunLoop loop;
   private final ConditionSubjects subjects;
   private final Marks marks = new Marks();
@@ -51,9 +52,10 @@ public final class ScenarioRun {
   private Runnable closeReplay = () -> {};
   private Optional<SeenWatch.Observed> observed = Optional.empty();
 
-  private ScenarioRun(ScenarioSpec given, RunSettings settings) {
+  private ScenarioRun(ScenarioSpec given, RunOptions settings) {
     this.scenario = ScenarioGenerator.concrete(given, settings.seed().orElse(given.seed()));
-    this.stage = SimStage.forRun(Orchestrators.plugin(scenario.orchestrator()), scenario, settings);
+    this.stage =
+        WorldStage.forRun(Orchestrators.plugin(scenario.orchestrator()), scenario, settings);
     this.loop =
         new RunLoop(
             scenario,
@@ -61,9 +63,11 @@ public final class ScenarioRun {
             Math.min(scenario.endsNanos(), settings.untilNanos().orElse(Long.MAX_VALUE)));
     var conditions = new ArrayList<Condition>();
     scenario.expect().sometimes().forEach(goal -> goal.that().ifPresent(conditions::add));
-    scenario
-        .exercise()
-        .ifPresent(task -> task.goals().forEach(goal -> conditions.add(goal.condition())));
+    for (Goal goal : scenario.goals()) {
+      if (goal instanceof Criterion criterion) {
+        conditions.add(criterion.condition());
+      }
+    }
     this.subjects = ConditionSubjects.of(stage.cluster(), conditions);
     this.drawn = given.swarm().isPresent();
     this.lastExpectationNanos =
@@ -72,19 +76,14 @@ public final class ScenarioRun {
             scenario.workload().stream().mapToLong(ClientsPlan::toNanos).max().orElse(0));
   }
 
-  /** Runs a scenario. */
-  public static RunResult run(ScenarioSpec scenario, RunSettings settings) {
-    return open(scenario, settings).finish();
-  }
-
   /** Opens a run that the caller advances with {@link #step}. */
-  public static ScenarioRun open(ScenarioSpec scenario, RunSettings settings) {
+  public static ScenarioRun open(ScenarioSpec scenario, RunOptions settings) {
     var run = new ScenarioRun(scenario, settings);
     run.begin(settings);
     return run;
   }
 
-  private void begin(RunSettings settings) {
+  private void begin(RunOptions settings) {
     stage.watchedBy(new EmptyDrains(stage.cluster()));
     loop.begin(marks::formed);
     scenario.liveness().ifPresent(this::watchLiveness);
@@ -127,7 +126,7 @@ public final class ScenarioRun {
     return scenario.replay().isPresent() || !scenario.seen().isEmpty();
   }
 
-  private void watchReplay(RunSettings settings) {
+  private void watchReplay(RunOptions settings) {
     var watch = new SeenWatch(stage, loop::hasFormed);
     var verdict = new ReplayVerdict(scenario, stage, loop.ledger());
     closeReplay =
@@ -167,7 +166,7 @@ public final class ScenarioRun {
                 loop.steps(),
                 plan,
                 core,
-                scenario.provisos().mayBeUntested(Provisos.LIVENESS)));
+                plan.mayBeUntested()));
     liveness.get().schedule();
   }
 
@@ -182,7 +181,7 @@ public final class ScenarioRun {
   }
 
   /** Returns the stage that it drives. Advance it only with {@link #step}. */
-  public SimStage stage() {
+  public WorldStage stage() {
     return stage;
   }
 
@@ -231,7 +230,7 @@ public final class ScenarioRun {
         exercise.ifPresent(goals -> goals.close(scenario, subjects));
         warnOfUnusedBehaviours();
         if (drewTooLate()) {
-          loop.ledger().warn(Provisos.RANDOM, LATE_DRAWS);
+          loop.ledger().warn("random", LATE_DRAWS);
         }
         closeReplay.run();
       }

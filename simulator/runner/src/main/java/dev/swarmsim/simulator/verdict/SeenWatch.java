@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.cluster.meter.OutageMeter;
 import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.cluster.meter.PeriodLog;
 import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.SeenEffect;
 import dev.swarmsim.simulator.scenario.expression.Sample;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
  */
 final class SeenWatch {
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final List<Watched> effects = new ArrayList<>();
   private final Map<String, OutageComparison.Shortage> shortages = new TreeMap<>();
   private final Set<String> failingAtStart = new TreeSet<>();
@@ -80,7 +80,7 @@ final class SeenWatch {
     }
   }
 
-  SeenWatch(SimStage stage, BooleanSupplier formed) {
+  SeenWatch(WorldStage stage, BooleanSupplier formed) {
     this.formed = formed;
     this.stage = stage;
     this.downtime =

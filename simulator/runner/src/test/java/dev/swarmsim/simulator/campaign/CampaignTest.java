@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeedRange;
@@ -35,7 +35,7 @@ class CampaignTest {
 
   /** A short scenario that either passes or fails with every seed. */
   private static ScenarioSpec scenario(boolean holds) throws ScenarioException {
-    return Orchestrators.parser()
+    return ScenarioRunner.reader()
         .read(
             "quick.yaml",
             """
@@ -67,7 +67,7 @@ class CampaignTest {
         List.of(new SeededScenario(scenario, new SeedRange(0, seeds - 1))),
         shard,
         stop,
-        RunSettings.DEFAULT,
+        RunOptions.DEFAULT,
         () -> 0);
   }
 
@@ -109,7 +109,7 @@ class CampaignTest {
                 new SeededScenario(many, new SeedRange(10, 17))),
             shard,
             StopRules.NONE,
-            RunSettings.DEFAULT,
+            RunOptions.DEFAULT,
             () -> 0);
 
     List<RunRecord> runs = run(campaign, 1);
@@ -124,7 +124,8 @@ class CampaignTest {
   void oneInTwentyIsRunTwiceAndMarksAreCounted() throws ScenarioException, InterruptedException {
     var tally = new CampaignTotals();
 
-    run(campaign(scenario(true), 3, Shard.WHOLE, StopRules.NONE), 1).forEach(tally::add);
+    run(campaign(scenario(true), 3, Shard.WHOLE, StopRules.NONE), 1)
+        .forEach(run -> tally.add(CampaignRun.of(run)));
 
     assertEquals(3, tally.runs(RunRecord.Verdict.HELD));
     assertEquals(1, tally.repeated());
@@ -144,8 +145,8 @@ class CampaignTest {
           - {at: 20s, crash: %s, for: 1s}
         ends: 40s
         """;
-    ScenarioSpec quiet = Orchestrators.parser().read("quiet.yaml", text.formatted("w1"));
-    ScenarioSpec crash = Orchestrators.parser().read("crash.yaml", text.formatted("m3"));
+    ScenarioSpec quiet = ScenarioRunner.reader().read("quiet.yaml", text.formatted("w1"));
+    ScenarioSpec crash = ScenarioRunner.reader().read("crash.yaml", text.formatted("m3"));
 
     RunRecord still = run(campaign(quiet, 1, Shard.WHOLE, StopRules.NONE), 1).getFirst();
     RunRecord moved = run(campaign(crash, 1, Shard.WHOLE, StopRules.NONE), 1).getFirst();
@@ -159,11 +160,11 @@ class CampaignTest {
   void runThatCannotBeRepeatedNamesTheFirstEventThatDiffers()
       throws ScenarioException, InterruptedException {
     var made = new AtomicInteger();
-    RunSettings unsteady =
-        RunSettings.DEFAULT.withMembers((id, config, durable, random, now) ->
+    RunOptions unsteady =
+        RunOptions.DEFAULT.withMembers((id, config, durable, random, now) ->
             new RaftNode(id, config, durable, new SplittableRandom(made.incrementAndGet()), now));
     ScenarioSpec elects =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "elects.yaml",
                 """
@@ -195,8 +196,8 @@ class CampaignTest {
 
   @Test
   void outOfMemoryIsAnErrorOfThatSeed() throws ScenarioException, InterruptedException {
-    RunSettings hungry =
-        RunSettings.DEFAULT.withMembers((id, config, durable, random, now) -> {
+    RunOptions hungry =
+        RunOptions.DEFAULT.withMembers((id, config, durable, random, now) -> {
           throw new OutOfMemoryError("Java heap space");
         });
     var seeds = new SeededScenario(scenario(true), new SeedRange(0, 1));
@@ -218,7 +219,7 @@ class CampaignTest {
             campaign(
                 scenario(false), 50, Shard.WHOLE, new StopRules(Long.MAX_VALUE, 3, () -> false)),
             1)
-        .forEach(tally::add);
+        .forEach(run -> tally.add(CampaignRun.of(run)));
 
     assertEquals(3, tally.failures());
     assertEquals(1, tally.groups().size());
@@ -232,7 +233,7 @@ class CampaignTest {
     Path file = directory.resolve("results.jsonl");
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
       for (RunRecord run : run(campaign(scenario, 2, Shard.WHOLE, StopRules.NONE), 1)) {
-        log.add(TestedRun.of(run));
+        log.add(CampaignRun.of(run));
       }
     }
     // Half a line, as a killed program leaves it.
@@ -245,7 +246,7 @@ class CampaignTest {
             file, header(scenario, "1.0"), false, (run, build) -> earlier.add(run.result()))) {
       earlier.forEach(rest::skip);
       for (RunRecord run : run(rest, 1)) {
-        log.add(TestedRun.of(run));
+        log.add(CampaignRun.of(run));
       }
     }
 
@@ -277,7 +278,7 @@ class CampaignTest {
 
       try (ResultLog log =
           ResultLog.resume(file, header(scenario, "1.0"), false, (earlier, build) -> {})) {
-        log.add(TestedRun.of(runs.getFirst()));
+        log.add(CampaignRun.of(runs.getFirst()));
       }
 
       assertEquals(lines(runs), lines(read(file)));
@@ -291,13 +292,13 @@ class CampaignTest {
     Path file = directory.resolve("results.jsonl");
     List<RunRecord> runs = run(campaign(scenario, 3, Shard.WHOLE, StopRules.NONE), 1);
     try (ResultLog log = ResultLog.create(file, header(scenario, "1.0"))) {
-      log.add(TestedRun.of(runs.get(0)));
+      log.add(CampaignRun.of(runs.get(0)));
     }
 
     for (RunRecord run : runs.subList(1, 3)) {
       try (ResultLog log =
           ResultLog.resume(file, header(scenario, "1.1"), false, (earlier, build) -> {})) {
-        log.add(TestedRun.of(run));
+        log.add(CampaignRun.of(run));
       }
     }
 
@@ -403,17 +404,18 @@ class CampaignTest {
     var tally = new CampaignTotals();
     for (long events : List.of(9L, 4L, 6L)) {
       tally.add(
-          new RunRecord(
-              "a",
-              events,
-              RunRecord.Verdict.BROKEN,
-              Optional.of(Failure.of("x", 0, "in term " + events)),
-              "",
-              0,
-              events,
-              0,
-              false,
-              new TreeMap<>()));
+          CampaignRun.of(
+              new RunRecord(
+                  "a",
+                  events,
+                  RunRecord.Verdict.BROKEN,
+                  Optional.of(Failure.of("x", 0, "in term " + events)),
+                  "",
+                  0,
+                  events,
+                  0,
+                  false,
+                  new TreeMap<>())));
     }
 
     assertEquals(4, tally.groups().getFirst().quickest().seed());

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.campaign;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -13,7 +13,7 @@ class GroupsByReasonTest {
   @Test
   void storedRunsWithOneSignatureAreGroupedByTheirReasons() throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "test",
                 """
@@ -23,11 +23,11 @@ class GroupsByReasonTest {
                 random: {during: 10s..20s, from: [{crash: leader}, {stall: managers}]}
                 expect: {always: [{that: writable, from: 5s}]}
                 """);
-    var runner = new SeedRunner(RunSettings.DEFAULT, () -> 0);
+    var runner = new SeedRunner(RunOptions.DEFAULT, () -> 0);
     var totals = new CampaignTotals();
 
     for (int seed = 1; seed <= 10; seed++) {
-      totals.addTested(TestedRun.ofJson(runner.run(scenario, seed).toStoredLine()).orElseThrow());
+      totals.add(CampaignRun.ofJson(runner.run(scenario, seed).toStoredLine()).orElseThrow());
     }
 
     assertEquals(

@@ -24,7 +24,7 @@ class LogHeaderTest {
 
   private static void resumeChanged(String file) throws IOException {
     header(new LogHeader.Source(file, "0", List.of(), Optional.empty()))
-        .checkResumedBy(header(LogHeader.Source.of(file, DefaultCampaign.spec())), false);
+        .checkResumedBy(header(LogHeader.Source.of(file, DefaultCampaign.scenario())), false);
   }
 
   private static LogHeader header(LogHeader.Source source) {

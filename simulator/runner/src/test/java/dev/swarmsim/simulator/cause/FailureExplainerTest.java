@@ -6,12 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cause.NeededSteps.Finding;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -222,8 +221,8 @@ class FailureExplainerTest {
   }
 
   private static FailureExplanation explain(String text) {
-    ScenarioSpec scenario = assertDoesNotThrow(() -> Orchestrators.parser().read("test", text));
-    RunResult result = ScenarioRun.run(scenario, RunSettings.DEFAULT);
-    return FailureExplainer.explain(scenario, RunSettings.DEFAULT, result).getFirst();
+    ScenarioSpec scenario = assertDoesNotThrow(() -> ScenarioRunner.reader().read("test", text));
+    RunResult result = ScenarioRunner.run(scenario, RunOptions.DEFAULT);
+    return FailureExplainer.explain(scenario, RunOptions.DEFAULT, result).getFirst();
   }
 }

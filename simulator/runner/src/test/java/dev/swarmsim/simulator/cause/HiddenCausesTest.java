@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
@@ -26,7 +27,6 @@ import dev.swarmsim.simulator.shrink.ResolvedScenarios;
 import dev.swarmsim.simulator.shrink.ShrinkDeadline;
 import dev.swarmsim.simulator.shrink.Shrinker;
 import dev.swarmsim.simulator.shrink.WorldTrial;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,7 +128,7 @@ class HiddenCausesTest {
   private static ScenarioSpec tightened(
       String name, String form, int causeSeconds, int seconds, String that)
       throws IOException, ScenarioException, ExpressionException {
-    ScenarioSpec shipped = Orchestrators.parser().read(Path.of("../../scenarios", name + ".yaml"));
+    ScenarioSpec shipped = ScenarioRunner.reader().read(Path.of("../../scenarios", name + ".yaml"));
     long endNanos = seconds * SECOND;
     var steps = new ArrayList<Step>();
     for (Step step : shipped.steps()) {
@@ -146,17 +146,11 @@ class HiddenCausesTest {
       }
     }
     Condition condition = ExpressionParser.parse(that, Vocabularies.of(shipped.cluster()));
-    var always = new Expectations.During((causeSeconds - 5) * SECOND, endNanos, condition, 0);
-    var at = new Expectations.Moment(endNanos, condition, 0);
-    var expect =
-        new Expectations(
-            List.of(),
-            form.equals("always") ? List.of(always) : List.of(),
-            List.of(),
-            form.equals("at") ? List.of(at) : List.of(),
-            List.of(),
-            List.of(),
-            Optional.empty());
+    Claim claim =
+        form.equals("always")
+            ? Claim.always((causeSeconds - 5) * SECOND, endNanos, condition)
+            : Claim.at(endNanos, condition, 0);
+    Expectations expect = Expectations.none().withClaims(List.of(claim));
     return shipped.but().steps(steps).expect(expect).endsNanos(endNanos + 60 * SECOND).build();
   }
 
@@ -166,7 +160,7 @@ class HiddenCausesTest {
   private static ScenarioSpec hidden(ScenarioSpec tight, Step cause) throws ScenarioException {
     Failure failure = run(tight).failure().orElseThrow();
     ScenarioSpec source =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "noise",
                 """
@@ -202,10 +196,10 @@ class HiddenCausesTest {
   static ScenarioSpec shrunk(ScenarioSpec scenario) {
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       return new Shrinker(
-              new WorldTrial(ScenarioRun::run, RunSettings.DEFAULT),
-              from -> ResolvedScenarios.of(from, ScenarioRun::run, RunSettings.DEFAULT),
-              (from, stopped) -> FailureExplainer.keptSteps(from, RunSettings.DEFAULT, stopped),
-              Orchestrators.parser(),
+              new WorldTrial(ScenarioRunner::run, RunOptions.DEFAULT),
+              from -> ResolvedScenarios.of(from, ScenarioRunner::run, RunOptions.DEFAULT),
+              (from, stopped) -> FailureExplainer.keptSteps(from, RunOptions.DEFAULT, stopped),
+              ScenarioRunner.reader(),
               new OrderedExecutor(thread, 1, ShrinkDeadline.after(() -> 0, 1, () -> false)),
               progress -> {})
           .shrink(scenario)
@@ -215,11 +209,11 @@ class HiddenCausesTest {
   }
 
   private static FailureExplanation explained(ScenarioSpec scenario) {
-    return FailureExplainer.explain(scenario, RunSettings.DEFAULT, run(scenario)).getFirst();
+    return FailureExplainer.explain(scenario, RunOptions.DEFAULT, run(scenario)).getFirst();
   }
 
   private static RunResult run(ScenarioSpec scenario) {
-    return ScenarioRun.run(scenario, RunSettings.DEFAULT);
+    return ScenarioRunner.run(scenario, RunOptions.DEFAULT);
   }
 
   private static String kindOf(Step step) {

@@ -4,21 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.reason.Diagnosis.Goal;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
 import dev.swarmsim.simulator.cluster.reason.FailureReason;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.shrink.WorldTrial;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,7 +131,10 @@ class KnownCausesTest {
     ScenarioSpec scenario = read(known.scenario());
 
     FailureReason reason =
-        new WorldTrial(ScenarioRun::run, RunSettings.DEFAULT).run(scenario).reason().orElseThrow();
+        new WorldTrial(ScenarioRunner::run, RunOptions.DEFAULT)
+            .run(scenario)
+            .reason()
+            .orElseThrow();
 
     String sentence = reason.sentence(scenario.orchestrator().words()).orElseThrow();
 
@@ -180,7 +182,7 @@ class KnownCausesTest {
       throws ScenarioException {
     var reasons = new ArrayList<FactReason>();
     var observer =
-        new ClusterObserver() {
+        new Observer() {
           private SimCluster observed;
 
           @Override
@@ -194,7 +196,7 @@ class KnownCausesTest {
           }
         };
     String failing = text(cluster, "at: [{time: 1m, that: running(web) == 99}]", steps);
-    assertFalse(ScenarioRun.run(read(failing), RunSettings.DEFAULT.watchedBy(observer)).held());
+    assertFalse(ScenarioRunner.run(read(failing), RunOptions.DEFAULT.watchedBy(observer)).held());
     return FactReason.decisive(reasons, List.of()).stream()
         .map(reason -> reason.kind().key())
         .collect(Collectors.joining("+"));
@@ -204,7 +206,7 @@ class KnownCausesTest {
       throws ScenarioException {
     String text = ScenarioWriter.write(failing.but().verdict(new ExpectedVerdict.Holds()).build());
     String fixed = text.replaceAll(known.cause(), known.fix());
-    assertTrue(ScenarioRun.run(read(fixed), RunSettings.DEFAULT).held(), fixed);
+    assertTrue(ScenarioRunner.run(read(fixed), RunOptions.DEFAULT).held(), fixed);
   }
 
   private static Case ofOption(String key, String option, String faults) {
@@ -261,6 +263,6 @@ class KnownCausesTest {
   }
 
   private static ScenarioSpec read(String text) throws ScenarioException {
-    return Orchestrators.parser().read("test", text);
+    return ScenarioRunner.reader().read("test", text);
   }
 }

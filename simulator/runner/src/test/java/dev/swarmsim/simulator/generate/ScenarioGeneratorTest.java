@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -23,7 +23,7 @@ class ScenarioGeneratorTest {
   private static final int SEEDS = 200;
 
   private static ScenarioSpec read(String swarm) throws ScenarioException {
-    return Orchestrators.parser()
+    return ScenarioRunner.reader()
         .read(
             "test.yaml",
             "scenario: 1\nname: test\ncluster: {managers: 5, workers: 2}\nswarm: " + swarm + "\n");
@@ -35,7 +35,7 @@ class ScenarioGeneratorTest {
 
   @Test
   void equalSeedsGenerateEqualStepsAndOtherSeedsDiffer() {
-    ScenarioSpec campaign = DefaultCampaign.spec();
+    ScenarioSpec campaign = DefaultCampaign.scenario();
 
     assertEquals(ScenarioGenerator.concrete(campaign, 7), ScenarioGenerator.concrete(campaign, 7));
     assertNotEquals(
@@ -46,10 +46,11 @@ class ScenarioGeneratorTest {
   @Test
   void concreteStepsAreUnchanged() throws ScenarioException {
     ScenarioSpec plain =
-        Orchestrators.parser().read("t", "scenario: 1\nname: t\ncluster: {managers: 1}\n");
+        ScenarioRunner.reader().read("t", "scenario: 1\nname: t\ncluster: {managers: 1}\n");
 
     assertSame(plain, ScenarioGenerator.concrete(plain, plain.seed()));
-    assertEquals(Optional.empty(), ScenarioGenerator.concrete(DefaultCampaign.spec(), 1).swarm());
+    assertEquals(
+        Optional.empty(), ScenarioGenerator.concrete(DefaultCampaign.scenario(), 1).swarm());
   }
 
   @Test
@@ -133,9 +134,9 @@ class ScenarioGeneratorTest {
   @Tag("slow")
   void generatedScenarioRoundTrips() throws ScenarioException {
     for (long seed = 0; seed < 20; seed++) {
-      ScenarioSpec drawn = ScenarioGenerator.concrete(DefaultCampaign.spec(), seed);
+      ScenarioSpec drawn = ScenarioGenerator.concrete(DefaultCampaign.scenario(), seed);
 
-      ScenarioSpec read = Orchestrators.parser().read("drawn", ScenarioWriter.write(drawn));
+      ScenarioSpec read = ScenarioRunner.reader().read("drawn", ScenarioWriter.write(drawn));
 
       assertEquals(ScenarioWriter.write(drawn), ScenarioWriter.write(read));
       assertEquals(
@@ -153,17 +154,17 @@ class ScenarioGeneratorTest {
     ScenarioSpec drawn = ScenarioGenerator.concrete(scenario, 1);
 
     ScenarioSpec read =
-        Orchestrators.parser().ofChoicesMade().read("drawn", ScenarioWriter.write(drawn));
+        ScenarioRunner.reader().ofChoicesMade().read("drawn", ScenarioWriter.write(drawn));
 
     assertEquals(ScenarioWriter.write(drawn), ScenarioWriter.write(read));
   }
 
   @Test
   void planRoundTrips() throws ScenarioException {
-    ScenarioSpec campaign = DefaultCampaign.spec();
+    ScenarioSpec campaign = DefaultCampaign.scenario();
     String text = ScenarioWriter.write(campaign);
 
-    ScenarioSpec read = Orchestrators.parser().read("written", text);
+    ScenarioSpec read = ScenarioRunner.reader().read("written", text);
 
     assertEquals(text, ScenarioWriter.write(read));
     assertEquals(campaign.swarm().orElseThrow().toString(), read.swarm().orElseThrow().toString());

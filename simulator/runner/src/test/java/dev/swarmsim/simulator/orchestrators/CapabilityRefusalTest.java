@@ -3,12 +3,12 @@ package dev.swarmsim.simulator.orchestrators;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What only Swarm simulates is refused on Kubernetes, in a file and in a run. */
 class CapabilityRefusalTest {
   private static ScenarioSpec read(String text) throws ScenarioException {
-    return Orchestrators.parser()
+    return ScenarioRunner.reader()
         .read("test.yaml", "scenario: 1\nname: test\nnetwork: {wire: direct}\n" + text);
   }
 
@@ -40,7 +40,7 @@ class CapabilityRefusalTest {
     ScenarioSpec scenario =
         read("cluster: {managers: 1, workers: 1}\nsteps: [{at: 20s, nfs: down}]");
     RunResult result =
-        ScenarioRun.run(scenario.runBy(OrchestratorProfile.KUBERNETES), RunSettings.DEFAULT);
+        ScenarioRunner.run(scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT);
     assertTrue(
         !result.held()
             && result.toString().contains("which the simulated Kubernetes does not have"),

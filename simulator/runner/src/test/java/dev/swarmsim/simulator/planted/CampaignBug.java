@@ -3,10 +3,11 @@ package dev.swarmsim.simulator.planted;
 import dev.swarmsim.raft.BrokenMembers;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
-import dev.swarmsim.simulator.world.MemberFactory;
+import dev.swarmsim.simulator.swarm.LeaderLoops;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -28,7 +29,7 @@ record CampaignBug(
     RunOptions options,
     Optional<SourceBug> source) {
   /** Read once: a reader tries out each kind of fault. */
-  private static final ScenarioSpec CAMPAIGN = DefaultCampaign.spec();
+  private static final ScenarioSpec CAMPAIGN = DefaultCampaign.scenario();
 
   /** Returns a trial that runs a seed with the bug and names the violated check, if any. */
   @SuppressWarnings("unchecked") // A class object knows no type arguments.
@@ -43,7 +44,7 @@ record CampaignBug(
   BiFunction<Long, Long, List<String>> shrinker() {
     return source.isPresent()
         ? source.get().plant(CampaignShrinker.class, BiFunction.class)
-        : new CampaignShrinker(scenario, options.toSettings());
+        : new CampaignShrinker(scenario, options);
   }
 
   /** All bugs: first those of Raft, then those of the control loops. */
@@ -143,12 +144,12 @@ record CampaignBug(
     return all().stream().filter(bug -> bug.id().equals(id)).findFirst().orElseThrow();
   }
 
-  private static CampaignBug raft(String id, String mutation, MemberFactory members) {
+  private static CampaignBug raft(String id, String mutation, RaftMembers members) {
     return planted(id, mutation, RunOptions.DEFAULT.withMembers(members));
   }
 
   private static CampaignBug swarm(String id, String mutation, SwarmBug bug) {
-    return planted(id, mutation, RunOptions.DEFAULT.but().loops(bug.loops()).build());
+    return planted(id, mutation, RunOptions.DEFAULT.with(new LeaderLoops(bug.loops())));
   }
 
   private static CampaignBug planted(String id, String mutation, RunOptions options) {

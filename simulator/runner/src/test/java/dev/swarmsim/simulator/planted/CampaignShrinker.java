@@ -2,19 +2,18 @@ package dev.swarmsim.simulator.planted;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.cause.FailureExplainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
 import dev.swarmsim.simulator.shrink.ResolvedScenarios;
 import dev.swarmsim.simulator.shrink.ScenarioSize;
 import dev.swarmsim.simulator.shrink.ShrinkDeadline;
+import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
-import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.WorldTrial;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutorService;
@@ -30,14 +29,14 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
   private static final double NANOS = 1e9;
 
   private final ScenarioSpec scenario;
-  private final RunSettings options;
+  private final RunOptions options;
 
   /** For the default campaign, with whatever this class was loaded with. */
   public CampaignShrinker() {
-    this(DefaultCampaign.spec(), RunSettings.DEFAULT);
+    this(DefaultCampaign.scenario(), RunOptions.DEFAULT);
   }
 
-  CampaignShrinker(ScenarioSpec scenario, RunSettings options) {
+  CampaignShrinker(ScenarioSpec scenario, RunOptions options) {
     this.scenario = scenario;
     this.options = options;
   }
@@ -46,7 +45,7 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
   public List<String> apply(Long seed, Long timeoutNanos) {
     ExecutorService pool = Executors.newFixedThreadPool(JOBS);
     long began = ProcessorTime.nanos();
-    ShrunkScenario shrunk = shrunk(ScenarioGenerator.concrete(scenario, seed), timeoutNanos, pool);
+    ShrinkResult shrunk = shrunk(ScenarioGenerator.concrete(scenario, seed), timeoutNanos, pool);
     double seconds = (ProcessorTime.nanos() - began) / NANOS;
     pool.shutdownNow();
     String row =
@@ -67,13 +66,13 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
     return size.toString().replaceFirst(", [^,]*$", "");
   }
 
-  private ShrunkScenario shrunk(ScenarioSpec failing, long timeoutNanos, ExecutorService pool) {
+  private ShrinkResult shrunk(ScenarioSpec failing, long timeoutNanos, ExecutorService pool) {
     var limit = ShrinkDeadline.after(ProcessorTime::nanos, timeoutNanos * JOBS, () -> false);
     return new Shrinker(
-            new WorldTrial(ScenarioRun::run, options),
-            from -> ResolvedScenarios.of(from, ScenarioRun::run, options),
+            new WorldTrial(ScenarioRunner::run, options),
+            from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
             (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
-            Orchestrators.parser(),
+            ScenarioRunner.reader(),
             new OrderedExecutor(pool, JOBS, limit),
             progress -> {})
         .shrink(failing)

@@ -13,7 +13,7 @@ public final class CampaignTrial implements LongFunction<String> {
 
   /** The default campaign, with whatever this class was loaded with. */
   public CampaignTrial() {
-    this(DefaultCampaign.spec(), RunOptions.DEFAULT);
+    this(DefaultCampaign.scenario(), RunOptions.DEFAULT);
   }
 
   CampaignTrial(ScenarioSpec scenario, RunOptions options) {

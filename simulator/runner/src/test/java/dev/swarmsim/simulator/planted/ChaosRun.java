@@ -3,8 +3,6 @@ package dev.swarmsim.simulator.planted;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.steps.Ledger;
 import dev.swarmsim.simulator.cluster.steps.StepRunner;
 import dev.swarmsim.simulator.docker.DockerCli;
@@ -12,7 +10,10 @@ import dev.swarmsim.simulator.docker.DockerResult;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -20,7 +21,6 @@ import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.swarm.SwarmPlugin;
 import dev.swarmsim.simulator.world.InitialSwarm;
-import dev.swarmsim.simulator.world.MemberFactory;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,10 +56,10 @@ final class ChaosRun {
 
   private final ChaosPlan plan;
   private final SimWorld world;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final List<CheckFailure> breaches = new ArrayList<>();
 
-  private ChaosRun(ChaosPlan plan, MemberFactory members, List<String> checks) {
+  private ChaosRun(ChaosPlan plan, RaftMembers members, List<String> checks) {
     this.plan = plan;
     var named = checks.stream().map(name -> new Expectations.NamedCheck(name, 0)).toList();
     ScenarioSpec scenario =
@@ -67,13 +67,11 @@ final class ChaosRun {
             .seed(plan.seed())
             .settings(plan.settings())
             .network(new NetworkModel(plan.delay(), plan.wire()))
-            .expect(
-                new Expectations(
-                    named, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty()))
+            .expect(Expectations.ofChecks(named))
             .build();
     this.stage =
-        SimStage.forRun(
-            new SwarmPlugin(), scenario, RunSettings.DEFAULT.withMembers(members::make));
+        WorldStage.forRun(
+            new SwarmPlugin(), scenario, RunOptions.DEFAULT.withMembers(members::make));
     this.world = SwarmCluster.of(stage.cluster()).world();
     world
         .infrastructure()
@@ -93,12 +91,12 @@ final class ChaosRun {
    * @throws Stuck if the swarm does not recover
    * @throws IllegalStateException if the simulation itself fails
    */
-  static Outcome play(ChaosPlan plan, MemberFactory members) {
+  static Outcome play(ChaosPlan plan, RaftMembers members) {
     return play(plan, members, Checks.names());
   }
 
   /** Runs the plan under those checks only. */
-  static Outcome play(ChaosPlan plan, MemberFactory members, List<String> checks) {
+  static Outcome play(ChaosPlan plan, RaftMembers members, List<String> checks) {
     return new ChaosRun(plan, members, checks).play();
   }
 
@@ -109,7 +107,8 @@ final class ChaosRun {
     endFaults();
     writeSomething();
     agree();
-    return new Outcome(world.queue().executed(), world.nowNanos(), world.trace().hash());
+    return new Outcome(
+        world.queue().executed(), world.nowNanos(), world.infrastructure().trace().hash());
   }
 
   private void form() {
@@ -126,10 +125,10 @@ final class ChaosRun {
   }
 
   private void endFaults() {
-    world.faults().heal(Optional.empty());
-    world.faults().slow(world.names(), 1);
-    world.faults().resume(world.names());
-    world.faults().restart(world.names());
+    world.injectors().heal(Optional.empty());
+    world.injectors().resources().slow(world.names(), 1);
+    world.injectors().resume(world.names());
+    world.injectors().restart(world.names());
   }
 
   /** A command that writes must succeed on some manager before long. */

@@ -83,14 +83,7 @@ final class ChaosSteps {
   }
 
   private static Action write(String command, int service) {
-    return new Action.Docker(
-        Target.Group.A_LIVE_MANAGER,
-        command.formatted(service),
-        List.of(),
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return Action.Command.of("docker", Target.Group.A_LIVE_MANAGER, command.formatted(service));
   }
 
   private Action fault() {

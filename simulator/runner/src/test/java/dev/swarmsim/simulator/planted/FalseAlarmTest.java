@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
@@ -40,7 +39,7 @@ class FalseAlarmTest {
       try {
         RunResult result =
             ScenarioRunner.run(
-                Orchestrators.parser().read(DIRECTORY.resolve(file)),
+                ScenarioRunner.reader().read(DIRECTORY.resolve(file)),
                 RunOptions.DEFAULT.withSeed(seed));
         if (result.held()) {
           return "";

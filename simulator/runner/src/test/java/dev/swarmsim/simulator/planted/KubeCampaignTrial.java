@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.planted;
 
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -19,7 +18,7 @@ public class KubeCampaignTrial implements LongFunction<String> {
   }
 
   KubeCampaignTrial(String text) throws ScenarioException {
-    scenario = Orchestrators.parser().read(DefaultCampaign.KUBERNETES, text);
+    scenario = ScenarioRunner.reader().read(DefaultCampaign.KUBERNETES, text);
   }
 
   /** The same for the campaign of etcd. */

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.planted;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -16,7 +15,7 @@ public final class KubeStepsTrial implements Function<String, String> {
         "{scenario: 1, name: trial, ends: 100s, cluster: {orchestrator: kubernetes, managers: 3}, steps: [%s]}"
             .formatted(steps);
     try {
-      return ScenarioRunner.run(Orchestrators.parser().read("trial", text), RunOptions.DEFAULT)
+      return ScenarioRunner.run(ScenarioRunner.reader().read("trial", text), RunOptions.DEFAULT)
           .failure()
           .map(Failure::check)
           .orElse("");

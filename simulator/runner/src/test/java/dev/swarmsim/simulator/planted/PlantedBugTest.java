@@ -8,8 +8,8 @@ import dev.swarmsim.raft.BrokenMembers;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.check.Checks;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
-import dev.swarmsim.simulator.world.MemberFactory;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ class PlantedBugTest {
     assertLost(BrokenMembers.votingForStaleLogs());
   }
 
-  private static void assertLost(MemberFactory members) {
+  private static void assertLost(RaftMembers members) {
     List<String> alone = List.of("acknowledged-writes-last");
     for (long seed = 1; seed <= MAX_SEEDS; seed++) {
       ChaosPlan plan = ChaosPlan.draw(seed);
@@ -70,7 +70,7 @@ class PlantedBugTest {
     throw new AssertionError("none of %d seeds finds it".formatted(MAX_SEEDS));
   }
 
-  private static void assertCaught(int managers, MemberFactory members, String check) {
+  private static void assertCaught(int managers, RaftMembers members, String check) {
     for (long seed = 1; seed <= MAX_SEEDS; seed++) {
       try {
         ChaosRun.play(ChaosPlan.draw(seed, managers, QuorumRule.MAJORITY), members, Checks.names());
@@ -84,12 +84,12 @@ class PlantedBugTest {
     throw new AssertionError("none of %d seeds breaks %s".formatted(MAX_SEEDS, check));
   }
 
-  private static void assertSilent(long seed, int managers, MemberFactory members) {
+  private static void assertSilent(long seed, int managers, RaftMembers members) {
     ChaosPlan plan = ChaosPlan.draw(seed, managers, QuorumRule.MAJORITY);
     assertDoesNotThrow(() -> ChaosRun.play(plan, members));
   }
 
-  private static String broken(ChaosPlan plan, MemberFactory members, List<String> checks) {
+  private static String broken(ChaosPlan plan, RaftMembers members, List<String> checks) {
     return assertThrows(BrokenInvariantException.class, () -> ChaosRun.play(plan, members, checks))
         .violation()
         .check();

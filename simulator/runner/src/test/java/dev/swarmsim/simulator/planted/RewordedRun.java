@@ -1,13 +1,12 @@
 package dev.swarmsim.simulator.planted;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.history.ClientOperation;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.record.ClientLog;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -37,9 +36,9 @@ public final class RewordedRun implements Callable<List<String>> {
     var clients = new ClientLog();
     var printed = Stream.<String>builder();
     RunResult result =
-        ScenarioRun.run(
-            Orchestrators.parser().read("reworded.yaml", SCENARIO),
-            RunSettings.DEFAULT
+        ScenarioRunner.run(
+            ScenarioRunner.reader().read("reworded.yaml", SCENARIO),
+            RunOptions.DEFAULT
                 .withWire(NetworkModel.Wire.DIRECT)
                 .watchedBy(clients)
                 .loggedTo(line -> printed.add(line.text())));

@@ -8,8 +8,8 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.store.Transaction;
 import dev.swarmsim.simulator.cause.FailureExplainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
@@ -20,12 +20,11 @@ import dev.swarmsim.simulator.shrink.DirectExecutor;
 import dev.swarmsim.simulator.shrink.OrderedExecutor;
 import dev.swarmsim.simulator.shrink.ResolvedScenarios;
 import dev.swarmsim.simulator.shrink.ShrinkDeadline;
+import dev.swarmsim.simulator.shrink.ShrinkResult;
 import dev.swarmsim.simulator.shrink.Shrinker;
-import dev.swarmsim.simulator.shrink.ShrunkScenario;
 import dev.swarmsim.simulator.shrink.Trial;
 import dev.swarmsim.simulator.shrink.WorldTrial;
-import dev.swarmsim.simulator.swarm.SwarmOption;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
+import dev.swarmsim.simulator.swarm.LeaderLoops;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +41,7 @@ class ShrinkPlantedBugsTest {
   private static final long SECOND = 1_000_000_000L;
 
   /** A restart that is forgotten: what a lost worker ran is not run elsewhere. */
-  static RunSettings lostRestart() {
+  static RunOptions lostRestart() {
     var bug =
         new SwarmBug("replicated: restart tasks") {
           @Override
@@ -50,12 +49,12 @@ class ShrinkPlantedBugsTest {
             // Forgotten.
           }
         };
-    return RunSettings.DEFAULT.with(new SwarmOption.Loops(bug.loops()));
+    return RunOptions.DEFAULT.with(new LeaderLoops(bug.loops()));
   }
 
   /** A busy scenario in which a swarm loses a worker, among many other faults. */
   static ScenarioSpec aWorkerIsLost() throws ScenarioException {
-    return Orchestrators.parser()
+    return ScenarioRunner.reader()
         .read(
             "story",
             """
@@ -82,8 +81,8 @@ class ShrinkPlantedBugsTest {
             """);
   }
 
-  private static ShrunkScenario shrunk(ScenarioSpec scenario, RunSettings options) {
-    var trial = new WorldTrial(ScenarioRun::run, options);
+  private static ShrinkResult shrunk(ScenarioSpec scenario, RunOptions options) {
+    var trial = new WorldTrial(ScenarioRunner::run, options);
     var runs = new AtomicLong();
     Trial counted =
         candidate -> {
@@ -95,29 +94,28 @@ class ShrinkPlantedBugsTest {
             new DirectExecutor(), 1, new ShrinkDeadline(runs::get, BUDGET, () -> false));
     return new Shrinker(
             counted,
-            from -> ResolvedScenarios.of(from, ScenarioRun::run, options),
+            from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
             (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
-            Orchestrators.parser(),
+            ScenarioRunner.reader(),
             workers,
             progress -> {})
         .shrink(scenario)
         .orElseThrow();
   }
 
-  private static void assertShrinks(String check, ScenarioSpec scenario, RunSettings options)
+  private static void assertShrinks(String check, ScenarioSpec scenario, RunOptions options)
       throws ScenarioException {
     assertShrinks(new ExpectedVerdict.Breaks(check), shrunk(scenario, options), options);
   }
 
   private static void assertShrinks(
-      ExpectedVerdict verdict, ShrunkScenario shrunk, RunSettings options)
-      throws ScenarioException {
+      ExpectedVerdict verdict, ShrinkResult shrunk, RunOptions options) throws ScenarioException {
     String text = ScenarioWriter.write(shrunk.scenario());
     assertEquals(verdict, shrunk.scenario().verdict(), text);
     assertTrue(shrunk.after().faults() <= A_HANDFUL, text);
     assertTrue(shrunk.steady(), text);
-    ScenarioSpec kept = Orchestrators.parser().read("kept.yaml", text);
-    assertTrue(ScenarioRun.run(kept, options).held(), text);
+    ScenarioSpec kept = ScenarioRunner.reader().read("kept.yaml", text);
+    assertTrue(ScenarioRunner.run(kept, options).held(), text);
   }
 
   @Test
@@ -125,13 +123,13 @@ class ShrinkPlantedBugsTest {
     assertShrinks(
         "leader-completeness",
         ChaosScenario.draw(7, 5, QuorumRule.MAJORITY),
-        RunSettings.DEFAULT.withMembers(BrokenMembers.votingForStaleLogs()::make));
+        RunOptions.DEFAULT.withMembers(BrokenMembers.votingForStaleLogs()::make));
   }
 
   @Test
   void halfQuorumShrinksToAFewFaults() throws ScenarioException {
     assertShrinks(
-        "committed-on-majority", ChaosScenario.draw(1, 4, QuorumRule.HALF), RunSettings.DEFAULT);
+        "committed-on-majority", ChaosScenario.draw(1, 4, QuorumRule.HALF), RunOptions.DEFAULT);
   }
 
   @Test
@@ -142,9 +140,9 @@ class ShrinkPlantedBugsTest {
   @Test
   void livenessFailureShrinksToAFewFaults() throws ScenarioException {
     LivenessPlan soon =
-        new LivenessPlan(150 * SECOND, LivenessPlan.Core.RANDOM_MAJORITY, 60 * SECOND, 0);
+        new LivenessPlan(150 * SECOND, LivenessPlan.Core.RANDOM_MAJORITY, 60 * SECOND, false, 0);
     Expectations safe =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "safe",
                 """
@@ -162,7 +160,7 @@ class ShrinkPlantedBugsTest {
             .endsNanos(220 * SECOND)
             .build();
 
-    ShrunkScenario shrunk = shrunk(original, lostRestart());
+    ShrinkResult shrunk = shrunk(original, lostRestart());
 
     assertEquals("liveness", shrunk.failure().check());
     assertShrinks(new ExpectedVerdict.Fails(shrunk.failure().signature()), shrunk, lostRestart());

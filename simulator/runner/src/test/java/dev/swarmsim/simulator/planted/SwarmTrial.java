@@ -9,6 +9,7 @@ import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
@@ -32,7 +33,7 @@ final class SwarmTrial {
   private SwarmTrial(SwarmBug bug) {
     var cluster = ClusterLayout.of(NodeGroup.of(1), NodeGroup.of(2), NodeGroup.of(0));
     this.world =
-        SimWorld.create(
+        new SimWorld(
             new WorldPlan(
                 1,
                 cluster.nodes(),
@@ -68,16 +69,16 @@ final class SwarmTrial {
   }
 
   void crash(String node) {
-    world.faults().crash(List.of(node));
+    world.injectors().power().crash(List.of(node), NodeFault.Losing.UNSYNCED);
   }
 
   void restart(String node) {
-    world.faults().restart(List.of(node));
+    world.injectors().restart(List.of(node));
   }
 
   /** Makes a machine's clock run fast by that many parts per million. */
   void drift(String node, long ppm) {
-    var _ = world.faults().clocks().drift(List.of(node), ppm);
+    var _ = world.injectors().clocks().drift(List.of(node), ppm);
   }
 
   /** Lets virtual time pass. */

@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.world.MemberFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -49,8 +48,8 @@ class DeterminismTest {
     ScenarioSpec scenario = Samples.read(directory, READS_A_FILE);
 
     Difference found =
-        Determinism.compare(
-                scenario, RunSettings.DEFAULT.watchedBy(new Rewriter()), RunSettings.DEFAULT)
+        Determinism.prove(
+                scenario, RunOptions.DEFAULT.watchedBy(new Rewriter()), RunOptions.DEFAULT)
             .difference()
             .orElseThrow();
 
@@ -79,7 +78,7 @@ class DeterminismTest {
   }
 
   /** The second read of the file returns other content. */
-  private final class Rewriter implements ClusterObserver {
+  private final class Rewriter implements Observer {
     @Override
     public void fileRead(String path, String text) {
       try {
@@ -91,7 +90,7 @@ class DeterminismTest {
   }
 
   /** The members are the usual ones, but for one of the second run. */
-  private static MemberFactory drawsMoreAt(int number) {
+  private static RaftMembers drawsMoreAt(int number) {
     int[] made = {0};
     return (id, config, durable, random, nowNanos) -> {
       made[0]++;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.simulator.stored.Checksum;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ class LockTest {
 
   @Test
   void targetsAreResolvedToMachines() {
-    Recording recording = recorded(Samples.LEADER_CRASH, RunSettings.DEFAULT);
+    Recording recording = recorded(Samples.LEADER_CRASH, RunOptions.DEFAULT);
 
     String lock = ScenarioWriter.write(recording.lock());
 
@@ -37,15 +37,15 @@ class LockTest {
 
   @Test
   void lockRepeatsARunOfAnotherSeedAndWire() {
-    RunSettings options =
-        RunSettings.DEFAULT.withSeed(4711).withWire(NetworkModel.Wire.NETTY).until(70_000_000_000L);
+    RunOptions options =
+        RunOptions.DEFAULT.withSeed(4711).withWire(NetworkModel.Wire.NETTY).until(70_000_000_000L);
     Recording recording = recorded(Samples.LEADER_CRASH, options);
 
     ScenarioSpec again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
 
     assertEquals(
         recording.result().traceHash(),
-        ScenarioRun.run(again, RunSettings.DEFAULT.until(70_000_000_000L)).traceHash());
+        ScenarioRunner.run(again, RunOptions.DEFAULT.until(70_000_000_000L)).traceHash());
     assertEquals(NetworkModel.Wire.NETTY, again.network().wire());
   }
 
@@ -70,12 +70,12 @@ class LockTest {
 
     Recording recording =
         RunRecorder.record(
-            Samples.read(directory, text), RunSettings.DEFAULT, TraceLevel.LAST, line -> {});
+            Samples.read(directory, text), RunOptions.DEFAULT, TraceLevel.LAST, line -> {});
     ScenarioSpec again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
 
     assertEquals(Optional.of(""), again.files().read("web.env"));
     assertEquals(
-        recording.result().traceHash(), ScenarioRun.run(again, RunSettings.DEFAULT).traceHash());
+        recording.result().traceHash(), ScenarioRunner.run(again, RunOptions.DEFAULT).traceHash());
   }
 
   @Test
@@ -89,20 +89,19 @@ class LockTest {
         steps:
           - {at: 10s, on: m1, docker: config create greeting ./greeting.txt}
         """;
-    Recording recording = recorded(text, RunSettings.DEFAULT);
+    Recording recording = recorded(text, RunOptions.DEFAULT);
     Files.delete(directory.resolve("greeting.txt"));
 
     ScenarioSpec again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
 
     assertEquals(Optional.of("hello"), again.files().read("./greeting.txt"));
     assertEquals(
-        recording.result().traceHash(), ScenarioRun.run(again, RunSettings.DEFAULT).traceHash());
+        recording.result().traceHash(), ScenarioRunner.run(again, RunOptions.DEFAULT).traceHash());
   }
 
   @Test
   void stepsThatNeverRanAreUnchanged() {
-    Recording recording =
-        recorded(Samples.LEADER_CRASH, RunSettings.DEFAULT.until(15_000_000_000L));
+    Recording recording = recorded(Samples.LEADER_CRASH, RunOptions.DEFAULT.until(15_000_000_000L));
 
     assertTrue(ScenarioWriter.write(recording.lock()).contains("crash: leader"));
   }
@@ -130,7 +129,7 @@ class LockTest {
     assertEquals(Checksum.Seal.NONE, LockHeader.seal(remarked.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private Recording recorded(String text, RunSettings options) {
+  private Recording recorded(String text, RunOptions options) {
     return RunRecorder.record(Samples.read(directory, text), options, TraceLevel.OFF, line -> {});
   }
 }

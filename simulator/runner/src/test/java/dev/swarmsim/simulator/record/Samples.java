@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class Samples {
     Path file = directory.resolve("sample.yaml");
     try {
       Files.writeString(file, text);
-      return Orchestrators.parser().read(file);
+      return ScenarioRunner.reader().read(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (ScenarioException e) {

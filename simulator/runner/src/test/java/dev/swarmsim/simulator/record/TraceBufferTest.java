@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.world.Trace;
+import dev.swarmsim.simulator.machine.TraceHash;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +51,7 @@ class TraceBufferTest {
    * @param odd the number of the event that is another one than usual; -1 for none
    */
   static TraceBuffer filled(TraceBuffer buffer, int events, int odd) {
-    var trace = new Trace();
+    var trace = new TraceHash();
     trace.listen(buffer::recorded);
     for (int i = 1; i <= events; i++) {
       trace.record(i * 1_000_000L, "m" + i % 2, i == odd ? "odd" : "Woken", i);

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.machine.TraceHash;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.world.Trace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ class TraceFileTest {
       TraceFile read = TraceFile.read(lines(recording).stream());
 
       assertEquals(recording.trace().length(), read.length());
-      assertEquals(recording.result().traceHash(), Trace.hash(read.hash()));
+      assertEquals(recording.result().traceHash(), TraceHash.hash(read.hash()));
       assertEquals(recording.trace().firstKept(), read.firstKept());
       assertEquals(recording.trace().at(read.length()), read.at(read.length()));
       assertEquals(Optional.empty(), Difference.between(recording.trace(), read));
@@ -88,7 +88,7 @@ class TraceFileTest {
 
   private Recording recorded(TraceLevel level) {
     return RunRecorder.record(
-        Samples.read(directory, Samples.LEADER_CRASH), RunSettings.DEFAULT, level, line -> {});
+        Samples.read(directory, Samples.LEADER_CRASH), RunOptions.DEFAULT, level, line -> {});
   }
 
   private static Recording with(Recording recording, TraceBuffer buffer) {

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.simulator.run.BenchmarkWorld.Lane;
 import dev.swarmsim.simulator.scenario.Distribution;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +22,7 @@ enum BenchmarkWork {
     @Override
     void minute(BenchmarkWorld swarm, int number) {
       List<String> leader = List.of(swarm.leader());
-      swarm.faults().crash(leader);
+      swarm.faults().power().crash(leader, NodeFault.Losing.UNSYNCED);
       swarm.runFor(MINUTE * 2 / 3);
       swarm.faults().restart(leader);
       swarm.runFor(MINUTE / 3);
@@ -53,11 +54,11 @@ enum BenchmarkWork {
       List<String> leader = List.of(swarm.leader());
       List<String> followers = swarm.followers();
       switch (number % 5) {
-        case 0 -> swarm.faults().crash(leader);
-        case 1 -> swarm.faults().partition("cut", List.of(leader, followers));
-        case 2 -> swarm.faults().crash(followers.subList(0, 2));
+        case 0 -> swarm.faults().power().crash(leader, NodeFault.Losing.UNSYNCED);
+        case 1 -> swarm.faults().links().partition("cut", List.of(leader, followers), true, true);
+        case 2 -> swarm.faults().power().crash(followers.subList(0, 2), NodeFault.Losing.UNSYNCED);
         case 3 -> slowLinks(swarm, leader);
-        default -> swarm.faults().pause(leader);
+        default -> swarm.faults().processes().pause(leader, Optional.empty());
       }
       swarm.runFor(MINUTE / 2);
       swarm.faults().heal(Optional.empty());

@@ -10,17 +10,19 @@ import dev.swarmsim.simulator.check.Checks;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.Violation;
 import dev.swarmsim.simulator.docker.DockerCli;
+import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.record.TraceBuffer;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.swarm.ScenarioWorkload;
-import dev.swarmsim.simulator.world.Faults;
 import dev.swarmsim.simulator.world.InitialSwarm;
 import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.world.WorldObserver;
 import dev.swarmsim.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,13 +64,12 @@ final class BenchmarkWorld {
   }
 
   private final SimWorld world;
-  private final Observers observers;
   private final List<Violation> breaches = new ArrayList<>();
   private long written;
 
   private BenchmarkWorld(ClusterLayout cluster, Lane lane, long seed) {
     this.world =
-        SimWorld.create(
+        new SimWorld(
             new WorldPlan(
                 seed,
                 cluster.nodes(),
@@ -79,9 +80,8 @@ final class BenchmarkWorld {
                 ScenarioWorkload.STANDARD,
                 RaftNode::new),
             new Checks(Checks.names(), breaches::add));
-    this.observers = new Observers(world);
     if (lane.ring) {
-      world.trace().listen(TraceBuffer.lastOf(RING)::recorded);
+      world.infrastructure().trace().listen(TraceBuffer.lastOf(RING)::recorded);
     }
   }
 
@@ -101,8 +101,8 @@ final class BenchmarkWorld {
     return world;
   }
 
-  Faults faults() {
-    return world.faults();
+  Injectors faults() {
+    return world.injectors();
   }
 
   /** How many configs were created or removed by {@link #writeEvery}. */
@@ -200,15 +200,15 @@ final class BenchmarkWorld {
   /** The leader loses power; another leads; it returns and has all that is committed. */
   void loseLeaderAndRecover() {
     Map<String, Long> applied = new TreeMap<>();
-    observers.add(
-        new Observer() {
+    world.observedBy(
+        new WorldObserver() {
           @Override
           public void stepped(MemberStep step) {
             applied.put(step.node(), step.raft().appliedIndex());
           }
         });
     String lost = leader();
-    faults().crash(List.of(lost));
+    faults().power().crash(List.of(lost), NodeFault.Losing.UNSYNCED);
     String next = leader();
     CompletableFuture<ControlReply> missed =
         world.engine(next).orElseThrow().control(create("missed"));

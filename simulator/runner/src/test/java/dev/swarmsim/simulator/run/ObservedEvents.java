@@ -1,10 +1,11 @@
 package dev.swarmsim.simulator.run;
 
-import dev.swarmsim.simulator.check.ControlCall;
-import dev.swarmsim.simulator.check.MemberStart;
-import dev.swarmsim.simulator.check.MemberStep;
-import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.machine.check.RaftStart;
+import dev.swarmsim.simulator.machine.check.RaftStep;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,10 +13,7 @@ import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/**
- * Writes down what an {@link Observer} receives, without the sentences that may be reworded. It
- * uses only the API of 078c7a8, so that it can also record that release.
- */
+/** Writes down what an {@link Observer} receives, without the sentences that may be reworded. */
 final class ObservedEvents implements Observer {
   private final List<String> events = new ArrayList<>();
 
@@ -54,8 +52,8 @@ final class ObservedEvents implements Observer {
   }
 
   @Override
-  public void attached(StageLook look) {
-    add("attached", look.names());
+  public void attached(SimCluster cluster) {
+    add("attached", cluster.infrastructure().names());
   }
 
   @Override
@@ -70,41 +68,24 @@ final class ObservedEvents implements Observer {
   }
 
   @Override
-  public void started(MemberStart start) {
-    add("started", start.timeNanos(), start.node(), start.member(), start.group());
+  public void started(String group, MemberId member, RaftStart start) {
+    add("started", start.timeNanos(), start.node(), member, group);
   }
 
   @Override
-  public void stepped(MemberStep step) {
+  public void stepped(String group, RaftStep step) {
     add(
         "stepped",
         step.timeNanos(),
         step.node(),
-        step.group(),
+        group,
         step.effects().size(),
         step.roleChange().isPresent());
   }
 
   @Override
-  public void committed(StoreCommit commit) {
-    add(
-        "committed",
-        commit.timeNanos(),
-        commit.node(),
-        commit.index(),
-        commit.term(),
-        commit.events().size());
-  }
-
-  @Override
-  public void controlled(ControlCall call) {
-    add(
-        "controlled",
-        call.calledNanos(),
-        call.answeredNanos(),
-        call.node(),
-        call.group(),
-        call.reply().isPresent());
+  public void committed(long timeNanos, String node, long index) {
+    add("committed", timeNanos, node, index);
   }
 
   @Override
@@ -134,8 +115,8 @@ final class ObservedEvents implements Observer {
   }
 
   @Override
-  public void dockerEnded(DockerEnd end) {
-    add("dockerEnded", end.startNanos(), end.endNanos(), end.node(), end.line(), end.exitCode());
+  public void commandEnded(CommandEnd end) {
+    add("commandEnded", end.startNanos(), end.endNanos(), end.node(), end.line(), end.exitCode());
   }
 
   @Override
@@ -146,10 +127,5 @@ final class ObservedEvents implements Observer {
   @Override
   public void logged(RunLogLine line) {
     add("logged", line.timeNanos(), line.kind(), line.node());
-  }
-
-  @Override
-  public void marked(String mark) {
-    add("marked", mark);
   }
 }

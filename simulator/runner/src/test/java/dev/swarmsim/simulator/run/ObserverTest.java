@@ -3,18 +3,17 @@ package dev.swarmsim.simulator.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.check.StoreCommit;
-import dev.swarmsim.simulator.scenario.Scenario;
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/**
- * An {@link Observer} receives the same events as in 078c7a8. The expected values are those that
- * this class computes with the classes of that release.
- */
+/** The numbers and hashes of the events that an {@link Observer} receives. */
 class ObserverTest {
   private static final long SEED = 7;
   private static final long SECOND = 1_000_000_000L;
@@ -49,22 +48,21 @@ class ObserverTest {
   private final ObservedEvents events = new ObservedEvents();
   private final RunOptions options = RunOptions.DEFAULT.withSeed(SEED).watchedBy(events);
 
-  private static Scenario read(String text) throws ScenarioException {
+  private static ScenarioSpec read(String text) throws ScenarioException {
     return ScenarioRunner.reader().read("observed.yaml", text);
   }
 
   @Test
-  void runOfASwarmSendsTheReleasedEvents() throws ScenarioException {
-    assertTrue(ScenarioRunner.run(read(SWARM), options.but().countingMarks().build()).held());
+  void runOfASwarmSendsItsEvents() throws ScenarioException {
+    assertTrue(ScenarioRunner.run(read(SWARM), options.countingMarks()).held());
 
     assertEquals(
         """
         attached 1 d02a1600
         clientEnded 8 377c5c81
-        committed 38 e6da10dc
-        controlled 23 b5a1a509
+        commandEnded 2 48c58c12
+        committed 38 3f0e1733
         delivered 562 f5f053e9
-        dockerEnded 2 12eb76aa
         faultBegan 4 3e58eb75
         faultEnded 2 436d1aa0
         fileRead 1 e8353c5d
@@ -73,20 +71,18 @@ class ObserverTest {
         started 4 010663b1
         stepped 625 45687c9d
         worldChanged 9 1827e9cd
-        all 2565 485f88db
+        all 2542 8416d98a
         """,
         events.summary());
   }
 
   @Test
-  @SuppressWarnings("deprecation") // Only the released world accepts an observer.
-  void observerThatIsAddedToTheWorldOfAnOpenRunReceivesTheReleasedEvents()
-      throws ScenarioException {
-    ScenarioRunner runner = ScenarioRunner.open(read(SWARM), RunOptions.DEFAULT.withSeed(SEED));
+  void observerOfAnOpenRunReceivesTheLaterEvents() throws ScenarioException {
+    ScenarioRun runner = ScenarioRun.open(read(SWARM), RunOptions.DEFAULT.withSeed(SEED));
     while (runner.nextNanos().orElseThrow() < 10 * SECOND) {
       runner.step();
     }
-    runner.world().watchedBy(events);
+    runner.stage().watchedBy(events);
     while (runner.step()) {
       // Events schedule their successors.
     }
@@ -96,10 +92,9 @@ class ObserverTest {
         """
         attached 1 d02a1600
         clientEnded 5 775772f8
-        committed 17 1adbc7c1
-        controlled 15 d057822b
+        commandEnded 1 17fa00d5
+        committed 17 003ff2dc
         delivered 347 856f4624
-        dockerEnded 1 803e4e4a
         faultBegan 3 edd6783a
         faultEnded 2 436d1aa0
         logged 21 f1f8b7da
@@ -107,30 +102,28 @@ class ObserverTest {
         started 1 a9df2602
         stepped 355 1a26693f
         worldChanged 5 25f0cd78
-        all 1505 49f5b4b9
+        all 1490 4936c391
         """,
         events.summary());
   }
 
   @Test
-  void stageOfASwarmSendsTheReleasedEvents() throws ScenarioException {
-    Scenario scenario = read(SWARM);
-    WorldStage stage = WorldStage.open(scenario, options);
+  void stageOfASwarmSendsItsEvents() throws ScenarioException {
+    ScenarioSpec scenario = read(SWARM);
+    WorldStage stage = Orchestrators.open(scenario, options, 0);
     stage.schedule(scenario.steps());
     stage.runTo(60 * SECOND);
     stage.docker("m1", "node ls", 30 * SECOND);
 
-    // The stage of 078c7a8 did not report the files that a step reads, although a run did.
     assertEquals(
         List.of("fileRead [stack.yml, %s]".formatted(scenario.files().inline().get("stack.yml"))),
         events.remove("fileRead"));
     assertEquals(
         """
         attached 1 d02a1600
-        committed 36 18b55c08
-        controlled 21 18f29908
+        commandEnded 2 48c58c12
+        committed 36 c6b44a3f
         delivered 542 cbe32259
-        dockerEnded 2 12eb76aa
         faultBegan 4 3e58eb75
         faultEnded 2 436d1aa0
         logged 36 b29400ca
@@ -138,7 +131,7 @@ class ObserverTest {
         started 4 010663b1
         stepped 601 a5b7bef4
         worldChanged 8 3c92630b
-        all 2453 1b74e60e
+        all 2432 697d8104
         """,
         events.summary());
   }
@@ -160,12 +153,12 @@ class ObserverTest {
           }
 
           @Override
-          public void attached(StageLook look) {
+          public void attached(SimCluster cluster) {
             calls.add("attached");
           }
 
           @Override
-          public void committed(StoreCommit commit) {
+          public void committed(long timeNanos, String node, long index) {
             calls.add("committed");
           }
 
@@ -182,18 +175,18 @@ class ObserverTest {
 
   /** Times and numbers of events are left out: they follow what is simulated of Kubernetes. */
   @Test
-  void runOfKubernetesCallsTheReleasedCallbacks() throws ScenarioException {
+  void runOfKubernetesCallsTheSameCallbacks() throws ScenarioException {
     assertTrue(ScenarioRunner.run(read(KUBERNETES), options).held());
 
     assertEquals(
-        "[delivered, dockerEnded, faultBegan, faultEnded, fileRead, logged, recorded, started,"
-            + " stepped, worldChanged]",
+        "[attached, commandEnded, delivered, faultBegan, faultEnded, fileRead, logged, recorded,"
+            + " started, stepped, worldChanged]",
         events.callbacks().toString());
     assertEquals(
         List.of("faultBegan [15000000000, down, crash cp2, Optional[5000000000]]"),
         events.of("faultBegan").subList(1, 2));
     assertTrue(
-        events.of("dockerEnded").getFirst().endsWith("cp2, kubectl create -f map.yaml, 0]"),
-        events.of("dockerEnded")::toString);
+        events.of("commandEnded").getFirst().endsWith("cp2, kubectl create -f map.yaml, 0]"),
+        events.of("commandEnded")::toString);
   }
 }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +91,7 @@ class CandidateTesterTest {
     var bench =
         new CandidateTester(
             trial,
-            Orchestrators.parser(),
+            ScenarioRunner.reader(),
             new OrderedExecutor(new DirectExecutor(), 1, limit),
             new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran),

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.shrink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -15,7 +15,7 @@ class NodeRemovalSetupTest {
   @Test
   void renumberedMachineKeepsItsSetup() throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "test",
                 """

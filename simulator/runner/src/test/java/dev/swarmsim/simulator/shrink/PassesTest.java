@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.shrink;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.Optional;
@@ -152,7 +152,7 @@ class PassesTest {
     var bench =
         new CandidateTester(
             trial,
-            Orchestrators.parser(),
+            ScenarioRunner.reader(),
             DirectExecutor.workers(),
             new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran),
@@ -283,7 +283,7 @@ class PassesTest {
     var bench =
         new CandidateTester(
             trial,
-            Orchestrators.parser(),
+            ScenarioRunner.reader(),
             DirectExecutor.workers(),
             new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran),

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.simulator.cause.FailureExplainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.ForkJoinPool;
@@ -18,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SameReasonTest {
   private static final KeptSteps.Search SEARCH =
-      (from, stopped) -> FailureExplainer.keptSteps(from, RunSettings.DEFAULT, stopped);
+      (from, stopped) -> FailureExplainer.keptSteps(from, RunOptions.DEFAULT, stopped);
 
   @Test
   void lostQuorumDoesNotStandInForAnElection() {
@@ -65,18 +64,18 @@ class SameReasonTest {
         scenario(1, "always: [{that: writable, from: 10s}]", "{at: 20s, crash: m1}");
     ScenarioSpec stored = failing.but().verdict(new ExpectedVerdict.Fails(signature)).build();
 
-    assertEquals(matches, ScenarioRun.run(stored, RunSettings.DEFAULT).held());
+    assertEquals(matches, ScenarioRunner.run(stored, RunOptions.DEFAULT).held());
   }
 
   private static CandidateTester tester(ScenarioSpec scenario) {
-    var trial = new WorldTrial(ScenarioRun::run, RunSettings.DEFAULT);
+    var trial = new WorldTrial(ScenarioRunner::run, RunOptions.DEFAULT);
     Trial.Result ran = trial.run(scenario);
     var workers =
         new OrderedExecutor(
             ForkJoinPool.commonPool(), 1, ShrinkDeadline.after(() -> 0, 1, () -> false));
     return new CandidateTester(
         trial,
-        Orchestrators.parser(),
+        ScenarioRunner.reader(),
         workers,
         new CandidateTester.Reproduction(scenario, ran),
         Symptom.of(ran),
@@ -87,6 +86,6 @@ class SameReasonTest {
     String text =
         "{scenario: 1, name: test, cluster: {managers: %d}, steps: [%s], expect: {%s}}"
             .formatted(managers, step.replace("}, {", "},\n{"), expect);
-    return assertDoesNotThrow(() -> Orchestrators.parser().read("test", text));
+    return assertDoesNotThrow(() -> ScenarioRunner.reader().read("test", text));
   }
 }

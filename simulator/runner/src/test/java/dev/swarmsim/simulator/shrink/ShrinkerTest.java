@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
@@ -29,12 +29,12 @@ class ShrinkerTest {
 
   private final List<Shrinker.Progress> reports = new ArrayList<>();
 
-  private Optional<ShrunkScenario> shrink(Trial trial, OrderedExecutor workers) {
+  private Optional<ShrinkResult> shrink(Trial trial, OrderedExecutor workers) {
     return new Shrinker(
             trial,
             List::of,
             (from, stopped) -> KeptSteps.anyFault(from),
-            Orchestrators.parser(),
+            ScenarioRunner.reader(),
             workers,
             reports::add)
         .shrink(SCENARIO);
@@ -46,7 +46,7 @@ class ShrinkerTest {
 
   @Test
   void resultDescribesAndExpectsTheFailure() {
-    ShrunkScenario shrunk =
+    ShrinkResult shrunk =
         shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers()).orElseThrow();
 
     assertEquals(
@@ -82,9 +82,9 @@ class ShrinkerTest {
 
   @Test
   void equalScenariosShrinkToEqualResults() {
-    ShrunkScenario one =
+    ShrinkResult one =
         shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers()).orElseThrow();
-    ShrunkScenario two =
+    ShrinkResult two =
         shrink(new FakeTrial(ShrinkerTest::fails), DirectExecutor.workers()).orElseThrow();
 
     assertEquals(one, two);
@@ -107,7 +107,7 @@ class ShrinkerTest {
           return fails(scenario);
         });
 
-    ShrunkScenario shrunk = shrink(trial, workers).orElseThrow();
+    ShrinkResult shrunk = shrink(trial, workers).orElseThrow();
 
     assertFalse(shrunk.finished());
     assertTrue(fails(shrunk.scenario()));
@@ -120,7 +120,7 @@ class ShrinkerTest {
     var trial = new FakeTrial(ShrinkerTest::fails);
     var limit = new ShrinkDeadline(() -> 0, Long.MAX_VALUE, () -> trial.runs() > 20);
 
-    ShrunkScenario shrunk =
+    ShrinkResult shrunk =
         shrink(trial, new OrderedExecutor(new DirectExecutor(), 1, limit)).orElseThrow();
 
     assertFalse(shrunk.finished());

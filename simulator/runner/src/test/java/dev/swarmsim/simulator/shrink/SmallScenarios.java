@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.shrink;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
@@ -16,7 +16,7 @@ final class SmallScenarios {
 
   static ScenarioSpec read(String text) {
     try {
-      return Orchestrators.parser().read("story.yaml", text);
+      return ScenarioRunner.reader().read("story.yaml", text);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e);
     }
@@ -36,7 +36,7 @@ final class SmallScenarios {
     Trial.Result ran = trial.run(scenario);
     return new CandidateTester(
         trial,
-        Orchestrators.parser(),
+        ScenarioRunner.reader(),
         DirectExecutor.workers(),
         new CandidateTester.Reproduction(scenario, ran),
         Symptom.of(ran),

@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,8 +62,8 @@ final class CourseNotesTest {
             Files.readString(Path.of("src/test/resources/course-notes", file))
                 .split("\n\n## ", -1));
     String scenario = "{scenario: 1, name: notes, cluster: " + parts.getFirst() + "}";
-    SimStage stage =
-        Orchestrators.open(Orchestrators.parser().read(file, scenario), RunSettings.DEFAULT, 0);
+    WorldStage stage =
+        Orchestrators.open(ScenarioRunner.reader().read(file, scenario), RunOptions.DEFAULT, 0);
     return parts.stream()
         .skip(1)
         .map(item -> List.of(item.split("\n(?=\\w+\\$ )", -1)))
@@ -71,7 +72,7 @@ final class CourseNotesTest {
                 item.getFirst(), () -> item.stream().skip(1).forEach(one -> type(stage, one))));
   }
 
-  private static void type(SimStage stage, String entry) {
+  private static void type(WorldStage stage, String entry) {
     Matcher typed = TYPED.matcher(entry);
     assertTrue(typed.matches(), entry);
     List<String> expected = typed.group(3).lines().toList();

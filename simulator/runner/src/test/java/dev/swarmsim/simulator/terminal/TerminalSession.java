@@ -3,21 +3,22 @@ package dev.swarmsim.simulator.terminal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.stream.Collectors;
 
 /** The terminal of m1, in a swarm that also has the worker w1. */
 final class TerminalSession {
-  private final SimStage stage;
+  private final WorldStage stage;
 
   TerminalSession() throws ScenarioException {
     String scenario = "{scenario: 1, name: s, cluster: {managers: 1, workers: 1}}";
-    stage = Orchestrators.open(Orchestrators.parser().read("s", scenario), RunSettings.DEFAULT, 0);
+    stage = Orchestrators.open(ScenarioRunner.reader().read("s", scenario), RunOptions.DEFAULT, 0);
   }
 
   /** Returns a line that has ended. */

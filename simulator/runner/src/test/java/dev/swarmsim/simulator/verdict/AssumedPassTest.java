@@ -3,9 +3,9 @@ package dev.swarmsim.simulator.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -32,8 +32,8 @@ class AssumedPassTest {
         %s
         """
             .formatted(client.equals("docker") ? "swarm" : "kubernetes", client, line, rest);
-    ScenarioSpec scenario = Orchestrators.parser().read("assumed", text);
-    RunVerdict verdict = RunVerdict.of(scenario, ScenarioRun.run(scenario, RunSettings.DEFAULT));
+    ScenarioSpec scenario = ScenarioRunner.reader().read("assumed", text);
+    RunVerdict verdict = RunVerdict.of(scenario, ScenarioRunner.run(scenario, RunOptions.DEFAULT));
     assertTrue(verdict.held(), verdict::toString);
     return verdict.warnings();
   }
@@ -94,13 +94,13 @@ class AssumedPassTest {
   void errorThatComesFromAGapProvesNothing(
       String orchestrator, String step, CheckResult.Outcome outcome) throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "gap",
                 "{scenario: 1, name: gap, cluster: {orchestrator: %s, managers: 1, workers: 0}, steps: [{at: 10s, %s}], ends: 90s}"
                     .formatted(orchestrator, step));
 
-    List<CheckResult> checks = ScenarioRun.run(scenario, RunSettings.DEFAULT).checks();
+    List<CheckResult> checks = ScenarioRunner.run(scenario, RunOptions.DEFAULT).checks();
 
     assertEquals(
         List.of(outcome),

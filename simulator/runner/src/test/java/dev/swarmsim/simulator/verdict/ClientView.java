@@ -1,8 +1,7 @@
 package dev.swarmsim.simulator.verdict;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.NodeView;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.Comparator;
@@ -12,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** What an operator learns about each fact from docker or kubectl, and from the list of nodes. */
-record ClientView(SimStage stage, boolean swarm) {
+record ClientView(WorldStage stage, boolean swarm) {
   private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
   /** A command has failed, so the client knows nothing. */
@@ -159,11 +158,11 @@ record ClientView(SimStage stage, boolean swarm) {
         run(stage.facts().leader().orElseThrow(NoResponse::new), swarm ? docker : kubectl));
   }
 
-  Stage.Printed run(String node, String line) {
+  WorldStage.Printed run(String node, String line) {
     return stage.commands().run(stage.orchestrator().client(), node, line, TIMEOUT_NANOS);
   }
 
-  private static String output(Stage.Printed printed) {
+  private static String output(WorldStage.Printed printed) {
     if (printed.exitCode() != 0) {
       throw new NoResponse();
     }

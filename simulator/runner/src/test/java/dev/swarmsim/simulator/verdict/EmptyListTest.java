@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;
@@ -133,7 +133,7 @@ class EmptyListTest {
 
   private static String word(String text) throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser().read("list", "scenario: 1\nname: list\n" + text + "\n");
-    return RunVerdict.of(scenario, ScenarioRun.run(scenario, RunSettings.DEFAULT)).word();
+        ScenarioRunner.reader().read("list", "scenario: 1\nname: list\n" + text + "\n");
+    return RunVerdict.of(scenario, ScenarioRunner.run(scenario, RunOptions.DEFAULT)).word();
   }
 }

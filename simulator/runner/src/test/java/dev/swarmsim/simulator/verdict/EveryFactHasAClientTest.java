@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
@@ -118,7 +118,7 @@ class EveryFactHasAClientTest {
   @ParameterizedTest
   @CsvSource({"swarm, 1", "kubernetes, 1"})
   void committedFactsOutlastAllManagers(String orchestrator, int seed) throws ScenarioException {
-    SimStage stage = start(orchestrator, seed).stage();
+    WorldStage stage = start(orchestrator, seed).stage();
     List<Optional<Value>> before = LASTING.stream().map(stage.facts()::known).toList();
     stage.afterEachEvent(
         () -> assertEquals(before, LASTING.stream().map(stage.facts()::known).toList()));
@@ -193,12 +193,12 @@ class EveryFactHasAClientTest {
         """
             .formatted(orchestrator);
     ScenarioSpec scenario =
-        ScenarioGenerator.concrete(Orchestrators.parser().read("facts", text), seed);
+        ScenarioGenerator.concrete(ScenarioRunner.reader().read("facts", text), seed);
     var client =
         new ClientView(
-            Orchestrators.open(scenario, RunSettings.DEFAULT, 0), orchestrator.equals("swarm"));
+            Orchestrators.open(scenario, RunOptions.DEFAULT, 0), orchestrator.equals("swarm"));
     for (String line : (client.swarm() ? SWARM : KUBERNETES).lines().toList()) {
-      Stage.Printed printed = client.run("m1", line);
+      WorldStage.Printed printed = client.run("m1", line);
       assertEquals(0, printed.exitCode(), printed::stderr);
       client.stage().runFor(15 * SECOND);
     }

@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
@@ -42,20 +43,20 @@ class ExerciseVerdictTest {
   private final StringBuilder log = new StringBuilder();
 
   private static ScenarioSpec read(String text) throws ScenarioException {
-    return Orchestrators.parser().read("exercise", text);
+    return ScenarioRunner.reader().read("exercise", text);
   }
 
   private RunVerdict run(String text) throws ScenarioException {
     ScenarioSpec scenario = read(text);
     var observer =
-        new ClusterObserver() {
+        new Observer() {
           @Override
           public void logged(RunLogLine line) {
             log.append(line.text()).append('\n');
           }
         };
     return RunVerdict.of(
-        scenario, ScenarioRun.run(scenario, RunSettings.DEFAULT.watchedBy(observer)));
+        scenario, ScenarioRunner.run(scenario, RunOptions.DEFAULT.watchedBy(observer)));
   }
 
   private static String answer(String line, String at, String until) {
@@ -87,7 +88,7 @@ class ExerciseVerdictTest {
               faults: [restart, crash]
               answer: {until: 5m, lines: [{at: 2m, on: m1, shell: "crash w1; sleep 10; restart w1"}]}
             """);
-    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
+    WorldStage stage = Orchestrators.open(scenario, RunOptions.DEFAULT, 0);
     var play = new ExercisePlay(stage, scenario.exercise().orElseThrow());
 
     stage.runTo(TimeUnit.SECONDS.toNanos(150));

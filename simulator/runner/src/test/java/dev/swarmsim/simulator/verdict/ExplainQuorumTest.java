@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.explain.ExplanationText;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.repair.RepairStep;
 import dev.swarmsim.simulator.repair.RepairWay;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ final class ExplainQuorumTest {
   private static final String SWARM = "orchestrator: swarm";
   private static final String KUBERNETES = "orchestrator: kubernetes";
 
-  private SimStage stage;
+  private WorldStage stage;
 
   static List<String> clusters() {
     return List.of(
@@ -35,7 +36,7 @@ final class ExplainQuorumTest {
   private void form(String cluster) throws ScenarioException {
     String text =
         "{scenario: 1, name: s, cluster: {%s, managers: 3, workers: 3}}".formatted(cluster);
-    stage = Orchestrators.open(Orchestrators.parser().read("s.yaml", text), RunSettings.DEFAULT, 0);
+    stage = Orchestrators.open(ScenarioRunner.reader().read("s.yaml", text), RunOptions.DEFAULT, 0);
   }
 
   /** Runs lines on the first manager, and lets the cluster settle. */
@@ -169,7 +170,7 @@ final class ExplainQuorumTest {
     String text =
         "{scenario: 1, name: s, cluster: {%s, static-pods: true, managers: 1, workers: 1}}"
             .formatted(KUBERNETES);
-    stage = Orchestrators.open(Orchestrators.parser().read("s.yaml", text), RunSettings.DEFAULT, 0);
+    stage = Orchestrators.open(ScenarioRunner.reader().read("s.yaml", text), RunOptions.DEFAULT, 0);
     type("kubectl create deployment web --image nginx");
     run("cp1", "rm -rf /var/lib/etcd");
     assertSays("save a snapshot on m1 at once");
@@ -391,7 +392,7 @@ final class ExplainQuorumTest {
     String text =
         "{scenario: 1, name: s, cluster: {%s, static-pods: true, managers: 1, workers: 2}}"
             .formatted(KUBERNETES);
-    stage = Orchestrators.open(Orchestrators.parser().read("s.yaml", text), RunSettings.DEFAULT, 0);
+    stage = Orchestrators.open(ScenarioRunner.reader().read("s.yaml", text), RunOptions.DEFAULT, 0);
     type("kubectl create configmap kept; " + mistake.replace("DIR", "/etc/kubernetes/manifests"));
     stage.runTo(stage.nowNanos() + 120 * SECOND);
     assertSays(command);

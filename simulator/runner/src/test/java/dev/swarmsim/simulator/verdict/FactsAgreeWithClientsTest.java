@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.reason.FactReason;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
@@ -153,7 +154,7 @@ class FactsAgreeWithClientsTest {
 
   /** A cluster with a website, a minute after its lasting faults began. */
   private static final class Trial {
-    private final SimStage stage;
+    private final WorldStage stage;
     private final boolean swarm;
     private final String title;
     private final Set<Boolean> writable = new TreeSet<>();
@@ -163,8 +164,8 @@ class FactsAgreeWithClientsTest {
       swarm = orchestrator.equals("swarm");
       ScenarioSpec scenario = draw(orchestrator, faults, faults.getFirst(), seed);
       stage =
-          SimStage.open(
-              Orchestrators.plugin(scenario.orchestrator()), scenario, RunSettings.DEFAULT, 0);
+          WorldStage.open(
+              Orchestrators.plugin(scenario.orchestrator()), scenario, RunOptions.DEFAULT, 0);
       if (swarm) {
         assertTrue(succeeds("m1", "service create -d --name s0 --replicas 3 -p 30080:80 nginx"));
       } else {
@@ -229,7 +230,7 @@ class FactsAgreeWithClientsTest {
                   form.replace("$SERVICE", "s0")
                       .replace("$NODES", "{any: [leader, one-follower, majority, managers]}"));
       return ScenarioGenerator.concrete(
-          assertDoesNotThrow(() -> Orchestrators.parser().read("facts", text)), seed);
+          assertDoesNotThrow(() -> ScenarioRunner.reader().read("facts", text)), seed);
     }
 
     /** Adds the disagreements, and returns what {@code writable} was during the writes. */

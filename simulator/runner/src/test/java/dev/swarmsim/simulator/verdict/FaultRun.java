@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.verdict;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A run of a few steps, with its verdict and the log of its faults. */
-final class FaultRun implements ClusterObserver {
+final class FaultRun implements Observer {
   private final List<String> faults = new ArrayList<>();
   private RunResult result;
 
@@ -36,7 +36,7 @@ final class FaultRun implements ClusterObserver {
             + String.join("\n  - ", steps)
             + "\n";
     try {
-      return of(Orchestrators.parser().read("told.yaml", text));
+      return of(ScenarioRunner.reader().read("told.yaml", text));
     } catch (ScenarioException wrong) {
       throw new IllegalArgumentException(wrong);
     }
@@ -44,9 +44,9 @@ final class FaultRun implements ClusterObserver {
 
   private static FaultRun of(ScenarioSpec scenario) {
     var run = new FaultRun();
-    RunSettings settings =
-        RunSettings.DEFAULT.withWire(NetworkModel.Wire.DIRECT).watchedBy(run).countingMarks();
-    run.result = ScenarioRun.run(scenario, settings);
+    RunOptions settings =
+        RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).watchedBy(run).countingMarks();
+    run.result = ScenarioRunner.run(scenario, settings);
     return run;
   }
 

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cluster.Explainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,9 +38,9 @@ final class NamespacedNamesTest {
 
   private List<String> findings(String... lines) throws ScenarioException {
     RunResult result =
-        ScenarioRun.run(
-            Orchestrators.parser().read("s.yaml", TWO_WEBS + String.join("\n", lines)),
-            RunSettings.DEFAULT.watchedBy(explainer));
+        ScenarioRunner.run(
+            ScenarioRunner.reader().read("s.yaml", TWO_WEBS + String.join("\n", lines)),
+            RunOptions.DEFAULT.watchedBy(explainer));
     assertTrue(result.held(), result.toString());
     return result.findings();
   }
@@ -84,9 +84,9 @@ final class NamespacedNamesTest {
   @Test
   void unknownNamespaceLeavesTheRunUndecided() throws ScenarioException {
     CheckResult check =
-        ScenarioRun.run(
-                Orchestrators.parser().read("s.yaml", TWO_WEBS + expect("running(prd/web) == 0")),
-                RunSettings.DEFAULT)
+        ScenarioRunner.run(
+                ScenarioRunner.reader().read("s.yaml", TWO_WEBS + expect("running(prd/web) == 0")),
+                RunOptions.DEFAULT)
             .checks()
             .getLast();
 
@@ -173,7 +173,7 @@ final class NamespacedNamesTest {
         "scenario: 1\nname: a\ncluster: {managers: 1}\n" + expect("running(prod/web) == 1");
 
     assertContains(
-        assertThrows(ScenarioException.class, () -> Orchestrators.parser().read("s.yaml", text))
+        assertThrows(ScenarioException.class, () -> ScenarioRunner.reader().read("s.yaml", text))
             .getMessage(),
         "Swarm does not have; write the name alone");
   }

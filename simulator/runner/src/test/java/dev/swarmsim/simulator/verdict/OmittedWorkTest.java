@@ -2,9 +2,9 @@ package dev.swarmsim.simulator.verdict;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,8 +131,8 @@ class OmittedWorkTest {
           "  - at: %ds\n    %s\n".formatted(60 + 10 * i, claims.get(i).replace(", ", "\n    ")));
     }
     List<CheckResult> checks =
-        ScenarioRun.run(
-                Orchestrators.parser().read("omitted", text.toString()), RunSettings.DEFAULT)
+        ScenarioRunner.run(
+                ScenarioRunner.reader().read("omitted", text.toString()), RunOptions.DEFAULT)
             .checks();
     List<CheckResult> steps = checks.stream().filter(one -> one.name().startsWith("at ")).toList();
     assertEquals(claims.size() + 1, steps.size(), steps::toString);

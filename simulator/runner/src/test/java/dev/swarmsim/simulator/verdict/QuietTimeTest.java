@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.world.SimWorld;
 import dev.swarmsim.simulator.world.node.Machine;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class QuietTimeTest {
           "on: m1, docker: node update --availability drain w2");
 
   private static ScenarioSpec read(String text) throws ScenarioException {
-    return Orchestrators.parser().read("test.yaml", "scenario: 1\nname: quiet\n" + text);
+    return ScenarioRunner.reader().read("test.yaml", "scenario: 1\nname: quiet\n" + text);
   }
 
   private static RunResult holds(String text) throws ScenarioException {
@@ -149,11 +149,11 @@ final class QuietTimeTest {
   /** What a run ends with, without ids and times, which depend on the timing of heartbeats. */
   private record Ending(String facts, long events) {
     static Ending of(String text) throws ScenarioException {
-      ScenarioRunner run = ScenarioRunner.open(read(text), RunOptions.DEFAULT);
+      ScenarioRun run = ScenarioRun.open(read(text), RunOptions.DEFAULT);
       while (run.step()) {
         // Events schedule their successors.
       }
-      SimWorld world = run.simWorld();
+      SimWorld world = SwarmCluster.of(run.stage().cluster()).world();
       StoreView store = world.objects(world.leader().orElseThrow()).orElseThrow();
       Function<String, String> host =
           id ->

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.verdict;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.Value;
 import java.util.Collections;
@@ -58,7 +58,7 @@ final class RecordedFacts {
 
   private final TreeMap<Long, Map<Fact, Value>> states = new TreeMap<>();
 
-  RecordedFacts(SimStage stage, List<Fact> recorded) {
+  RecordedFacts(WorldStage stage, List<Fact> recorded) {
     stage.afterEachEvent(() -> {
       var state = new HashMap<Fact, Value>();
       for (Fact fact : recorded) {

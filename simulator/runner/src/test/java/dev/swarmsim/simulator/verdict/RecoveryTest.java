@@ -2,9 +2,9 @@ package dev.swarmsim.simulator.verdict;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import org.junit.jupiter.api.Tag;
@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoveryTest {
   private static void holds(long seed, String text) throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser().read("test.yaml", "scenario: 1\nname: test\n" + text);
-    RunResult result = ScenarioRun.run(scenario, RunSettings.DEFAULT.withSeed(seed));
+        ScenarioRunner.reader().read("test.yaml", "scenario: 1\nname: test\n" + text);
+    RunResult result = ScenarioRunner.run(scenario, RunOptions.DEFAULT.withSeed(seed));
     assertTrue(result.held(), result::toString);
   }
 

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import org.junit.jupiter.api.Test;
@@ -38,8 +38,8 @@ class ReplayVerdictTest {
 
   private static void assertVerdict(String word, String reason, String text)
       throws ScenarioException {
-    ScenarioSpec scenario = Orchestrators.parser().read("outage.yaml", text);
-    RunResult result = ScenarioRun.run(scenario, RunSettings.DEFAULT.withSeed(SEED));
+    ScenarioSpec scenario = ScenarioRunner.reader().read("outage.yaml", text);
+    RunResult result = ScenarioRunner.run(scenario, RunOptions.DEFAULT.withSeed(SEED));
     assertEquals(word, RunVerdict.of(scenario, result).word(), result::toString);
     assertTrue(result.toString().contains(reason), result::toString);
   }
@@ -89,7 +89,7 @@ class ReplayVerdictTest {
   void incompleteReplayIsRejected(String part) {
     assertThrows(
         ScenarioException.class,
-        () -> Orchestrators.parser().read("outage.yaml", HELPED.replace(part, "")));
+        () -> ScenarioRunner.reader().read("outage.yaml", HELPED.replace(part, "")));
   }
 
   @Test

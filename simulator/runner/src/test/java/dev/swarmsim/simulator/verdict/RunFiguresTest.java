@@ -3,12 +3,12 @@ package dev.swarmsim.simulator.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.RunTable;
 import dev.swarmsim.simulator.diagnosis.ReasonWatch;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
@@ -23,10 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RunFiguresTest {
   private static final long SEED = Long.getLong("swarmsim.seed", 42);
 
-  private static RunResult run(String text, ClusterObserver observer) throws ScenarioException {
-    return ScenarioRun.run(
-        Orchestrators.parser().read("test", "scenario: 1\nname: test\n" + text),
-        RunSettings.DEFAULT.withSeed(SEED).watchedBy(observer));
+  private static RunResult run(String text, Observer observer) throws ScenarioException {
+    return ScenarioRunner.run(
+        ScenarioRunner.reader().read("test", "scenario: 1\nname: test\n" + text),
+        RunOptions.DEFAULT.withSeed(SEED).watchedBy(observer));
   }
 
   @ParameterizedTest
@@ -43,7 +43,7 @@ class RunFiguresTest {
             expect: {seen: [{time: 30s, that: not writable}]}
             """
                 .formatted(orchestrator),
-            new ClusterObserver() {
+            new Observer() {
 
               @Override
               public void tabulated(RunTable table) {

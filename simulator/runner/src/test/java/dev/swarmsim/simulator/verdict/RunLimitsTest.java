@@ -4,13 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.stage.ClusterFormationException;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
-import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Limits;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -36,7 +34,7 @@ class RunLimitsTest {
 
   @Test
   void stormWithinOneSecondEndsTheRunAsAFailure() throws ScenarioException {
-    var run = ScenarioRun.open(read("cluster: {managers: 1}\nends: 10s"), RunSettings.DEFAULT);
+    var run = ScenarioRun.open(read("cluster: {managers: 1}\nends: 10s"), RunOptions.DEFAULT);
     storm(run.stage().cluster().infrastructure().queue());
 
     long steps = 0;
@@ -57,7 +55,10 @@ class RunLimitsTest {
   void stageThatFormsTooSlowlySaysHowFarItGot() throws ScenarioException {
     ScenarioSpec slow = read("cluster: {managers: 1, workers: 2}\nnetwork: {delay: 50s}");
 
-    var error = assertThrows(ClusterFormationException.class, () -> WorldStage.open(slow, 1));
+    var error =
+        assertThrows(
+            ClusterFormationException.class,
+            () -> Orchestrators.open(slow, RunOptions.DEFAULT.withSeed(1), 0));
 
     assertTrue(error.getMessage().contains("of 3 nodes were ready after 1m"), error::getMessage);
   }
@@ -84,6 +85,6 @@ class RunLimitsTest {
   }
 
   private static ScenarioSpec read(String rest) throws ScenarioException {
-    return Orchestrators.parser().read("test", "scenario: 1\nname: test\n" + rest);
+    return ScenarioRunner.reader().read("test", "scenario: 1\nname: test\n" + rest);
   }
 }

@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -32,8 +32,8 @@ class RunVerdictTest {
         %s
         """
             .formatted(orchestrator, web, steps, rest);
-    ScenarioSpec scenario = Orchestrators.parser().read("verdict", text);
-    return RunVerdict.of(scenario, ScenarioRun.run(scenario, RunSettings.DEFAULT));
+    ScenarioSpec scenario = ScenarioRunner.reader().read("verdict", text);
+    return RunVerdict.of(scenario, ScenarioRunner.run(scenario, RunOptions.DEFAULT));
   }
 
   @ParameterizedTest

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.Value;
@@ -263,7 +263,7 @@ class SecondEvaluatorTest {
     void run() throws ScenarioException {
       ScenarioRun run =
           ScenarioRun.open(
-              Orchestrators.parser().read("second", String.join("\n", lines)), RunSettings.DEFAULT);
+              ScenarioRunner.reader().read("second", String.join("\n", lines)), RunOptions.DEFAULT);
       second =
           new RecordedFacts(
               run.stage(),

@@ -5,14 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.exercise.ExerciseMatch;
 import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
@@ -92,7 +93,7 @@ class StateGoalsTest {
   }
 
   private static ScenarioSpec solved(String file, String line) throws ScenarioException {
-    ScenarioSpec scenario = Orchestrators.parser().read("task", file);
+    ScenarioSpec scenario = ScenarioRunner.reader().read("task", file);
     String machine = scenario.cluster().names().getFirst();
     return scenario.with(
         scenario.exercise().orElseThrow().solvedBy(List.of(new Exercise.Line(0, machine, line))));
@@ -100,7 +101,7 @@ class StateGoalsTest {
 
   /** Returns the failed goals of a run, with their reasons. */
   private static List<String> failed(ScenarioSpec scenario) {
-    return ScenarioRun.run(scenario, RunSettings.DEFAULT).checks().stream()
+    return ScenarioRunner.run(scenario, RunOptions.DEFAULT).checks().stream()
         .filter(check -> check.outcome() != CheckResult.Outcome.HELD)
         .filter(check -> !check.name().equals(ExerciseVerdict.NOT_BY_WAITING))
         .map(check -> check.name() + ": " + check.detail())
@@ -251,7 +252,7 @@ class StateGoalsTest {
         file(
             words[0].equals("docker") ? SWARM : KUBERNETES,
             "{text: reads, %s: %s}".formatted(words[0], words[1]));
-    SimStage stage = Orchestrators.open(solved(file, "true"), RunSettings.DEFAULT, 0);
+    WorldStage stage = Orchestrators.open(solved(file, "true"), RunOptions.DEFAULT, 0);
     stage.scheduleScenario();
     stage.runTo(TimeUnit.MINUTES.toNanos(2));
 
@@ -276,7 +277,7 @@ class StateGoalsTest {
   }
 
   private static String hashAfterFiveMinutes(String file) throws ScenarioException {
-    ScenarioRun run = ScenarioRun.open(solved(file, "sleep 600"), RunSettings.DEFAULT);
+    ScenarioRun run = ScenarioRun.open(solved(file, "sleep 600"), RunOptions.DEFAULT);
     while (run.stage().nextNanos() < TimeUnit.MINUTES.toNanos(5)) {
       assertTrue(run.step());
     }
@@ -288,7 +289,7 @@ class StateGoalsTest {
   void writtenGoalsAreReadAgain(String task) throws ScenarioException {
     ScenarioSpec scenario = solved(TASKS.get(task), "true");
 
-    ScenarioSpec again = Orchestrators.parser().read("again", ScenarioWriter.write(scenario));
+    ScenarioSpec again = ScenarioRunner.reader().read("again", ScenarioWriter.write(scenario));
 
     assertEquals(ExerciseMatch.SAME, ExerciseMatch.of(again, scenario));
     assertEquals(
@@ -356,7 +357,7 @@ class StateGoalsTest {
     String file = file(start, KEEPS, "{text: t, if: replicas(web) == 5}");
 
     List<String> warnings =
-        ScenarioRun.run(solved(file, "docker service scale -d web=5"), RunSettings.DEFAULT)
+        ScenarioRunner.run(solved(file, "docker service scale -d web=5"), RunOptions.DEFAULT)
             .findings();
 
     assertTrue(
@@ -397,12 +398,12 @@ class StateGoalsTest {
             SWARM, "{text: t, docker: \"node inspect -f '{{.Spec.Labels.dsik}}' w2\", lacks: ssd}");
     String text = file(SWARM, "{text: t, docker: node ls, lacks: [w1, W2]}");
 
-    List<String> warnings = ScenarioRun.run(solved(text, "true"), RunSettings.DEFAULT).findings();
+    List<String> warnings = ScenarioRunner.run(solved(text, "true"), RunOptions.DEFAULT).findings();
 
     assertEquals(1, warnings.size(), warnings::toString);
     assertTrue(warnings.getFirst().contains("lacks \"W2\" at the start"));
     assertTrue(
-        ScenarioRun.run(solved(field, "true"), RunSettings.DEFAULT)
+        ScenarioRunner.run(solved(field, "true"), RunOptions.DEFAULT)
             .findings()
             .getFirst()
             .contains("lacks \"ssd\""));
@@ -486,7 +487,7 @@ class StateGoalsTest {
   }
 
   private static String output(ScenarioSpec scenario, String line, boolean inExercise) {
-    SimStage stage = Orchestrators.open(scenario, RunSettings.DEFAULT, 0);
+    WorldStage stage = Orchestrators.open(scenario, RunOptions.DEFAULT, 0);
     stage.scheduleScenario();
     stage.runTo(TimeUnit.MINUTES.toNanos(2));
     if (inExercise) {

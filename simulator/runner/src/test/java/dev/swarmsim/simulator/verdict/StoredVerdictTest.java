@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.RunRecord;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
@@ -69,6 +68,6 @@ class StoredVerdictTest {
   }
 
   private static RunResult run(String text) throws ScenarioException {
-    return ScenarioRunner.run(Orchestrators.parser().read("test.yaml", text), RunOptions.DEFAULT);
+    return ScenarioRunner.run(ScenarioRunner.reader().read("test.yaml", text), RunOptions.DEFAULT);
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -212,16 +213,17 @@ final class UncheckedExpectationTest {
   @Test
   void servedStepReportsAMismatchThatComesLater() throws ScenarioException {
     ScenarioSpec scenario =
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .read(
                 "late",
                 "{scenario: 1, name: late, cluster: {managers: 1}, steps: [{at: 1s, on: m1, docker:"
                     + " run alpine sleep 3, shows: done}]}");
     var lines = new ArrayList<String>();
     WorldStage stage =
-        WorldStage.open(
+        Orchestrators.open(
             scenario,
-            RunOptions.DEFAULT.withSeed(scenario.seed()).loggedTo(line -> lines.add(line.text())));
+            RunOptions.DEFAULT.withSeed(scenario.seed()).loggedTo(line -> lines.add(line.text())),
+            0);
 
     stage.schedule(scenario.steps());
     stage.runFor(TimeUnit.SECONDS.toNanos(30));

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
  */
 public sealed interface Action
     permits Action.Command,
-        Action.Docker,
         Action.Explain,
         Action.Request,
         Action.Resolve,
@@ -29,87 +28,19 @@ public sealed interface Action
   }
 
   /**
-   * A command line of a client, and what it must print. See {@link Docker} for its parts.
+   * Runs a command line on one node.
    *
-   * <p>Later releases add cases, so a switch needs a default.
+   * @param program the name of the client, such as {@code docker} or {@code kubectl}
+   * @param on a single-node target
+   * @param command the line without the name of the client; {@code $NAME} refers to the saved
+   *     output of an earlier step
+   * @param shows texts that its output must contain, in any order
+   * @param lacks texts that its output must not contain
+   * @param refused a text that its error must contain; the command must then fail
+   * @param exit the expected exit code; by default 0, or non-zero if an error is expected
+   * @param as the name under which its trimmed output is saved for later commands
    */
-  sealed interface Command extends Action permits Docker, Kubectl, OtherClient {
-
-    /** Returns a command that must succeed. */
-    static Command of(String program, Target on, String line) {
-      return new OtherClient(
-          program,
-          on,
-          line,
-          List.of(),
-          List.of(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
-    }
-
-    /** Returns the name of the client, such as {@code docker} or {@code kubectl}. */
-    String program();
-
-    Target on();
-
-    String command();
-
-    List<String> shows();
-
-    List<String> lacks();
-
-    Optional<String> refused();
-
-    Optional<Integer> exit();
-
-    Optional<String> as();
-
-    /** Returns the same step with another node and line. */
-    Command with(Target node, String line);
-
-    /** Returns the same step without its expectations. */
-    Command expectingNothing();
-
-    /** Shortens a script to its first line, for a log. Internal: not a supported API. */
-    static String firstLine(String script) {
-      return script.strip().replaceFirst("(?s)\\s*\\\\?\n.*", " ...");
-    }
-
-    /** Returns whether it is a line of a machine's shell, in which saved outputs are variables. */
-    default boolean isShell() {
-      return program().equals("shell");
-    }
-
-    /** Returns whether the step states how the command must end. */
-    default boolean expectsExit() {
-      return exit().isPresent() || refused().isPresent();
-    }
-
-    /** Returns the names of the saved outputs that the command uses, in order. */
-    default List<String> mentions() {
-      return isShell()
-          ? List.of()
-          : Docker.KEPT.matcher(command()).results().map(result -> result.group(1)).toList();
-    }
-
-    /**
-     * Returns the command with saved outputs substituted.
-     *
-     * @param kept outputs by name; unknown names stay unchanged
-     */
-    default String commandWith(Map<String, String> kept) {
-      return isShell()
-          ? command()
-          : Docker.KEPT
-              .matcher(command())
-              .replaceAll(
-                  name -> Matcher.quoteReplacement(kept.getOrDefault(name.group(1), name.group())));
-    }
-  }
-
-  /** Runs a command of the client of a plug-in against one node. */
-  record OtherClient(
+  record Command(
       String program,
       Target on,
       String command,
@@ -118,117 +49,78 @@ public sealed interface Action
       Optional<String> refused,
       Optional<Integer> exit,
       Optional<String> as)
-      implements Command {
-    public OtherClient {
+      implements Action {
+    private static final Pattern KEPT = Pattern.compile("\\$([A-Z][A-Z0-9_]*)");
+
+    public Command {
       shows = List.copyOf(shows);
       lacks = List.copyOf(lacks);
     }
 
-    @Override
-    public OtherClient with(Target node, String line) {
-      return new OtherClient(program, node, line, shows, lacks, refused, exit, as);
+    /** Returns a command that must succeed. */
+    public static Command of(String program, Target on, String line) {
+      return of(program, on, line, Optional.empty());
     }
 
-    @Override
-    public OtherClient expectingNothing() {
-      return new OtherClient(
+    /** Returns a command that must end with an exit code, which is 0 if empty. */
+    public static Command of(String program, Target on, String line, Optional<Integer> exit) {
+      return new Command(
+          program, on, line, List.of(), List.of(), Optional.empty(), exit, Optional.empty());
+    }
+
+    /** Returns the same step with another node and line. */
+    public Command with(Target node, String line) {
+      return new Command(program, node, line, shows, lacks, refused, exit, as);
+    }
+
+    /** Returns the same step without its expectations. */
+    public Command expectingNothing() {
+      return new Command(
           program, on, command, List.of(), List.of(), Optional.empty(), Optional.empty(), as);
     }
 
     @Override
     public String toString() {
-      return program + " " + (isShell() ? Command.firstLine(command) : command);
-    }
-  }
-
-  /** Runs a kubectl command against the API server of one node. */
-  record Kubectl(
-      Target on,
-      String command,
-      List<String> shows,
-      List<String> lacks,
-      Optional<String> refused,
-      Optional<Integer> exit,
-      Optional<String> as)
-      implements Command {
-
-    public Kubectl {
-      shows = List.copyOf(shows);
-      lacks = List.copyOf(lacks);
+      return program + " " + (isShell() ? firstLine(command) : command);
     }
 
-    /** Creates a step that only has to succeed. */
-    public Kubectl(Target on, String command) {
-      this(on, command, List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+    public boolean isDocker() {
+      return program.equals("docker");
     }
 
-    @Override
-    public String program() {
-      return "kubectl";
+    /** Shortens a script to its first line, for a log. Internal: not a supported API. */
+    public static String firstLine(String script) {
+      return script.strip().replaceFirst("(?s)\\s*\\\\?\n.*", " ...");
     }
 
-    @Override
-    public Kubectl with(Target node, String line) {
-      return new Kubectl(node, line, shows, lacks, refused, exit, as);
+    /** Returns whether it is a line of a machine's shell, in which saved outputs are variables. */
+    public boolean isShell() {
+      return program().equals("shell");
     }
 
-    @Override
-    public Kubectl expectingNothing() {
-      return new Kubectl(on, command, List.of(), List.of(), Optional.empty(), Optional.empty(), as);
+    /** Returns whether the step states how the command must end. */
+    public boolean expectsExit() {
+      return exit().isPresent() || refused().isPresent();
     }
 
-    @Override
-    public String toString() {
-      return "kubectl " + command;
-    }
-  }
-
-  /**
-   * Runs a docker command on one node.
-   *
-   * @param on a single-node target
-   * @param command the line without the word {@code docker}; {@code $NAME} refers to the saved
-   *     output of an earlier step
-   * @param shows texts that its output must contain, in any order
-   * @param lacks texts that its output must not contain
-   * @param refused a text that its error must contain; the command must then fail
-   * @param exit the expected exit code; by default 0, or non-zero if an error is expected
-   * @param as the name under which its trimmed output is saved for later commands
-   */
-  record Docker(
-      Target on,
-      String command,
-      List<String> shows,
-      List<String> lacks,
-      Optional<String> refused,
-      Optional<Integer> exit,
-      Optional<String> as)
-      implements Action, Command {
-    private static final Pattern KEPT = Pattern.compile("\\$([A-Z][A-Z0-9_]*)");
-
-    public Docker {
-      shows = List.copyOf(shows);
-      lacks = List.copyOf(lacks);
+    /** Returns the names of the saved outputs that the command uses, in order. */
+    public List<String> mentions() {
+      return isShell()
+          ? List.of()
+          : KEPT.matcher(command()).results().map(result -> result.group(1)).toList();
     }
 
-    @Override
-    public String program() {
-      return "docker";
-    }
-
-    @Override
-    public Docker with(Target node, String line) {
-      return new Docker(node, line, shows, lacks, refused, exit, as);
-    }
-
-    @Override
-    public Docker expectingNothing() {
-      return new Docker(on, command, List.of(), List.of(), Optional.empty(), Optional.empty(), as);
-    }
-
-    @Override
-    public String toString() {
-      return "docker " + command;
+    /**
+     * Returns the command with saved outputs substituted.
+     *
+     * @param kept outputs by name; unknown names stay unchanged
+     */
+    public String commandWith(Map<String, String> kept) {
+      return isShell()
+          ? command()
+          : KEPT.matcher(command())
+              .replaceAll(
+                  name -> Matcher.quoteReplacement(kept.getOrDefault(name.group(1), name.group())));
     }
   }
 
@@ -319,15 +211,6 @@ public sealed interface Action
    * @param nanos the length of the period, in virtual nanoseconds
    */
   record Skip(long nanos) implements Action {
-    /**
-     * Why Kubernetes had no such step.
-     *
-     * @deprecated pass {@link Capability#QUIET_TIME} to {@link OrchestratorProfile#refusal}
-     */
-    @Deprecated
-    public static final String NEEDS_SWARM =
-        "skip works only on a swarm, because Kubernetes writes its leases every few seconds and is"
-            + " never quiet; remove the step to play the time in full";
 
     @Override
     public String toString() {

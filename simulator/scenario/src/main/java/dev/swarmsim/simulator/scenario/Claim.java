@@ -2,7 +2,10 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.text.Durations;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * An expectation about a condition. All forms have the same shape: the condition may be false until
@@ -12,9 +15,21 @@ import java.util.function.LongUnaryOperator;
  * @param toNanos the last time at which it is required; {@link Long#MAX_VALUE} for the end of the
  *     run
  * @param line its line in the file, from 1
+ * @param fromStep the id of a step that waits with {@code when}, from which its times count. Until
+ *     that step runs, they count from the start of the wait
+ * @param toStep the id of such a step at which its span ends
+ * @param mayBeUntested whether a run passes without having tested it
  */
 public record Claim(
-    Form form, long fromNanos, long deadlineNanos, long toNanos, Condition that, int line) {
+    Form form,
+    long fromNanos,
+    long deadlineNanos,
+    long toNanos,
+    Condition that,
+    int line,
+    Optional<String> fromStep,
+    Optional<String> toStep,
+    boolean mayBeUntested) {
   /**
    * How long a condition must stay true by default: longer than a cluster takes to notice a silent
    * node.
@@ -35,6 +50,21 @@ public record Claim(
     SETTLES
   }
 
+  /** Creates a claim with fixed times, which must be tested. */
+  public Claim(
+      Form form, long fromNanos, long deadlineNanos, long toNanos, Condition that, int line) {
+    this(
+        form,
+        fromNanos,
+        deadlineNanos,
+        toNanos,
+        that,
+        line,
+        Optional.empty(),
+        Optional.empty(),
+        false);
+  }
+
   public static Claim at(long timeNanos, Condition that, int line) {
     return new Claim(Form.AT, timeNanos, timeNanos, timeNanos, that, line);
   }
@@ -43,16 +73,17 @@ public record Claim(
     return new Claim(Form.ALWAYS, fromNanos, fromNanos, toNanos, that, 0);
   }
 
+  public static Claim never(long fromNanos, long toNanos, Condition that) {
+    return new Claim(Form.NEVER, fromNanos, fromNanos, toNanos, that, 0);
+  }
+
   public static Claim eventually(long fromNanos, long deadlineNanos, Condition that, int line) {
     return new Claim(Form.EVENTUALLY, fromNanos, deadlineNanos, deadlineNanos, that, line);
   }
 
   /** Returns the name of its check. */
   public String title() {
-    return title(Durations.withDays(fromNanos));
-  }
-
-  String title(String start) {
+    String start = fromStep.orElseGet(() -> Durations.withDays(fromNanos));
     String wait = "within %s of %s".formatted(Durations.withDays(deadlineNanos - fromNanos), start);
     String head =
         switch (form) {
@@ -83,10 +114,55 @@ public record Claim(
     long from = time.applyAsLong(fromNanos);
     long deadline = from + deadlineNanos - fromNanos;
     long to = toNanos == Long.MAX_VALUE ? toNanos : Math.max(deadline, time.applyAsLong(toNanos));
-    return new Claim(form, from, deadline, to, that, line);
+    return new Claim(form, from, deadline, to, that, line, fromStep, toStep, mayBeUntested);
+  }
+
+  /** Returns the claim with the same wait, from another time on. Its fixed end stays. */
+  public Claim startingAt(long from) {
+    long deadline = from + deadlineNanos - fromNanos;
+    long to = toStep.isPresent() ? Long.MAX_VALUE : toNanos;
+    return new Claim(
+        form,
+        from,
+        deadline,
+        hasSpan() ? to : deadline,
+        that,
+        line,
+        fromStep,
+        toStep,
+        mayBeUntested);
+  }
+
+  public Claim endingAt(long to) {
+    return new Claim(
+        form, fromNanos, deadlineNanos, to, that, line, fromStep, toStep, mayBeUntested);
   }
 
   public Claim about(Condition other) {
-    return new Claim(form, fromNanos, deadlineNanos, toNanos, other, line);
+    return new Claim(
+        form, fromNanos, deadlineNanos, toNanos, other, line, fromStep, toStep, mayBeUntested);
+  }
+
+  /** Returns this claim as one that must be tested. */
+  public Claim required() {
+    return new Claim(form, fromNanos, deadlineNanos, toNanos, that, line, fromStep, toStep, false);
+  }
+
+  /** Returns this claim without the ids of steps that are gone, or no longer wait. */
+  Claim among(List<Step> steps) {
+    Predicate<String> waits =
+        id ->
+            steps.stream()
+                .anyMatch(step -> step.when().isPresent() && step.id().equals(Optional.of(id)));
+    return new Claim(
+        form,
+        fromNanos,
+        deadlineNanos,
+        toNanos,
+        that,
+        line,
+        fromStep.filter(waits),
+        toStep.filter(waits),
+        mayBeUntested);
   }
 }

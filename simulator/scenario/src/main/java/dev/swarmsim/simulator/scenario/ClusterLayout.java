@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The machines at the start, and their orchestrator. It is the successor of {@link ClusterPlan}.
- */
+/** The machines at the start, and their orchestrator. */
 public final class ClusterLayout {
   /** The largest number of managers that a scenario file or a session can have. */
   public static final int MAX_MANAGERS = 99;

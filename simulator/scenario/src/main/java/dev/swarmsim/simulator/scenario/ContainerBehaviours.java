@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Container behaviours by image and by service. It is the successor of {@link Behaviours}. */
+/** Container behaviours by image and by service. */
 public final class ContainerBehaviours {
   private final SortedMap<String, Behaviour> images;
   private final SortedMap<String, Behaviour> services;

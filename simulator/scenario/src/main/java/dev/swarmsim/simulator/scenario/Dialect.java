@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What a {@code ScenarioParser} has to be told about one orchestrator.
+ * What a {@code ScenarioReader} has to be told about one orchestrator.
  *
  * @param checks the names that {@code always:} may list, the likeliest first
  * @param commandCheck returns the error in a line for its client, or empty; the line lacks the name

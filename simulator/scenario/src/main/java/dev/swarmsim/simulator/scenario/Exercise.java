@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
  * <p>Internal: not a supported API.
  *
  * @param startNanos when the student takes over
- * @param goals the goals that are conditions; {@link ScenarioSpec#goals} has all
  * @param staysNanos how long all goals must be met together
  * @param cause the explanation that is shown once the exercise is solved. If there is one, the
  *     scenario's steps are hidden until then
@@ -21,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 public record Exercise(
     String title,
     long startNanos,
-    List<Criterion> goals,
+    List<Goal> goals,
     long staysNanos,
     List<String> hints,
     String cause,

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.raft.history.Linearizability;
 import dev.swarmsim.simulator.scenario.expression.Condition;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -11,27 +11,26 @@ import java.util.Optional;
  * The {@code expect:} section of a scenario.
  *
  * @param checks named checks that must hold after every event
- * @param always conditions that must hold after every event of their span
- * @param never conditions that must be false after every event of their span
- * @param at conditions that must hold at one time
- * @param eventually conditions that must come true within a span
+ * @param claims the conditions that can fail a run, in the order of their checks
  * @param sometimes what must happen in some run of a campaign
  * @param history the requirement on client operations; empty if not checked
  */
 public record Expectations(
     List<NamedCheck> checks,
-    List<During> always,
-    List<During> never,
-    List<Moment> at,
-    List<Eventually> eventually,
+    List<Claim> claims,
     List<Sometimes> sometimes,
     Optional<History> history) {
+  /** The key with which a file lets a claim, a step or a section go untested. */
+  public static final String MAY_BE_UNTESTED = "may-be-untested";
+
+  /** Sorts by form. The two forms that wait count as one. */
+  private static final Comparator<Claim> ORDER =
+      Comparator.comparing(
+          claim -> claim.form() == Claim.Form.SETTLES ? Claim.Form.EVENTUALLY : claim.form());
+
   public Expectations {
     checks = List.copyOf(checks);
-    always = List.copyOf(always);
-    never = List.copyOf(never);
-    at = List.copyOf(at);
-    eventually = List.copyOf(eventually);
+    claims = claims.stream().sorted(ORDER).toList();
     sometimes = List.copyOf(sometimes);
   }
 
@@ -42,8 +41,7 @@ public record Expectations(
 
   /** Returns expectations that only select the built-in checks; an empty list selects all. */
   public static Expectations ofChecks(List<NamedCheck> checks) {
-    return new Expectations(
-        checks, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
+    return new Expectations(checks, List.of(), List.of(), Optional.empty());
   }
 
   /** Returns the latest time mentioned, in virtual nanoseconds from the start; 0 if none. */
@@ -54,66 +52,9 @@ public record Expectations(
         .orElse(0);
   }
 
-  /**
-   * Returns the conditions that can fail a run, in the order of their checks.
-   *
-   * <p>This record is released, so it holds a {@code settles} as the two entries that mean the
-   * same: an {@code eventually}, and on the same line an {@code always} from its deadline.
-   */
-  public List<Claim> claims() {
-    var spans = new ArrayList<>(always);
-    var waits = new ArrayList<Claim>();
-    for (Eventually wait : eventually) {
-      long deadline = wait.afterNanos + wait.withinNanos;
-      Optional<During> rest =
-          spans.stream()
-              .filter(span ->
-                  span.line == wait.line
-                      && span.fromNanos == deadline
-                      && span.that.equals(wait.that))
-              .findFirst();
-      rest.ifPresent(spans::remove);
-      Claim.Form form = rest.isPresent() ? Claim.Form.SETTLES : Claim.Form.EVENTUALLY;
-      waits.add(
-          new Claim(
-              form,
-              wait.afterNanos,
-              deadline,
-              rest.map(During::toNanos).orElse(deadline),
-              wait.that,
-              wait.line));
-    }
-    var claims = new ArrayList<Claim>();
-    spans.forEach(span -> claims.add(span.as(Claim.Form.ALWAYS)));
-    never.forEach(span -> claims.add(span.as(Claim.Form.NEVER)));
-    at.forEach(moment -> claims.add(Claim.at(moment.timeNanos, moment.that, moment.line)));
-    claims.addAll(waits);
-    return claims;
-  }
-
-  /** Returns these expectations with other {@link #claims}. */
-  public Expectations withClaims(List<Claim> claims) {
-    var required = new ArrayList<During>();
-    var forbidden = new ArrayList<During>();
-    var moments = new ArrayList<Moment>();
-    var waits = new ArrayList<Eventually>();
-    for (Claim one : claims) {
-      var span = new During(one.deadlineNanos(), one.toNanos(), one.that(), one.line());
-      var wait =
-          new Eventually(
-              one.fromNanos(), one.deadlineNanos() - one.fromNanos(), one.that(), one.line());
-      switch (one.form()) {
-        case ALWAYS -> required.add(span);
-        case NEVER -> forbidden.add(span);
-        case AT -> moments.add(new Moment(one.deadlineNanos(), one.that(), one.line()));
-        case EVENTUALLY -> waits.add(wait);
-        case SETTLES -> {
-          waits.add(wait);
-          required.add(span);
-        }
-      }
-    }
-    return new Expectations(checks, required, forbidden, moments, waits, sometimes, history);
+  /** Returns these expectations with other claims. */
+  public Expectations withClaims(List<Claim> others) {
+    return new Expectations(checks, others, sometimes, history);
   }
 
   /**
@@ -122,37 +63,6 @@ public record Expectations(
    * @param line its line in the file, from 1
    */
   public record NamedCheck(String name, int line) {}
-
-  /**
-   * A condition over a span of virtual time, both ends included.
-   *
-   * @param fromNanos in virtual nanoseconds from the start
-   * @param toNanos in virtual nanoseconds from the start; {@link Long#MAX_VALUE} for the end of the
-   *     run
-   * @param line its line in the file, from 1
-   */
-  public record During(long fromNanos, long toNanos, Condition that, int line) {
-    private Claim as(Claim.Form form) {
-      return new Claim(form, fromNanos, fromNanos, toNanos, that, line);
-    }
-  }
-
-  /**
-   * A condition at one time, evaluated after all events at that time.
-   *
-   * @param timeNanos in virtual nanoseconds from the start
-   * @param line its line in the file, from 1
-   */
-  public record Moment(long timeNanos, Condition that, int line) {}
-
-  /**
-   * A condition that must come true once in a span.
-   *
-   * @param afterNanos where the span begins, in virtual nanoseconds from the start
-   * @param withinNanos how long the span is
-   * @param line its line in the file, from 1
-   */
-  public record Eventually(long afterNanos, long withinNanos, Condition that, int line) {}
 
   /**
    * A coverage goal that at least one run of a campaign must reach.

@@ -104,16 +104,6 @@ public final class FaultKind<F extends Fault> {
     return needs;
   }
 
-  /**
-   * Returns the error for a kind that Kubernetes does not have.
-   *
-   * @deprecated pass {@link #needs} to {@link OrchestratorProfile#refusal}
-   */
-  @Deprecated
-  public String notOnKubernetes() {
-    return "\"%s\" is simulated only for Swarm, and this cluster runs Kubernetes".formatted(name);
-  }
-
   /** Returns the key for the value after the fault's name, usually its target. */
   public FaultKey<?> subject() {
     return bindings.getFirst().key();

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.scenario;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import java.util.TreeMap;
  * @param genericResources by kind, as {@code dockerd --node-generic-resource} would set them
  * @param paths absolute paths that exist, each with its parents and everything below it, in
  *     addition to system paths such as {@code /proc}
+ * @param platform that of its processor
  * @param origin in the setup of a group, the swarm file that defines each of its machines instead
  */
 public record HostSetup(
@@ -22,12 +22,8 @@ public record HostSetup(
     List<InstalledPlugin> plugins,
     SortedMap<String, Units> genericResources,
     List<String> paths,
+    CpuPlatform platform,
     Optional<ImportedCluster> origin) {
-  /**
-   * Marks the entry of {@link #paths} that names the platform, since a released record gains no
-   * component. No path begins like this.
-   */
-  private static final String PLATFORM = "platform:";
 
   /** The default address, no plugins, no generic resources, and the usual directories of Linux. */
   public static final HostSetup STANDARD =
@@ -51,36 +47,18 @@ public record HostSetup(
       List<InstalledPlugin> plugins,
       SortedMap<String, Units> genericResources,
       List<String> paths) {
-    this(ip, plugins, genericResources, paths, Optional.empty());
+    this(ip, plugins, genericResources, paths, CpuPlatform.AMD64, Optional.empty());
   }
 
   /** Returns this setup with another address. */
   public HostSetup withIp(String address) {
-    return new HostSetup(Optional.of(address), plugins, genericResources, paths);
-  }
-
-  /** Returns the platform of the machine's processor. */
-  public CpuPlatform platform() {
-    for (String entry : paths) {
-      if (entry.startsWith(PLATFORM)) {
-        return CpuPlatform.named(entry.substring(PLATFORM.length())).orElseThrow();
-      }
-    }
-    return CpuPlatform.AMD64;
+    return new HostSetup(
+        Optional.of(address), plugins, genericResources, paths, platform, Optional.empty());
   }
 
   /** Returns this setup with another platform. */
-  public HostSetup withPlatform(CpuPlatform platform) {
-    var entries = new ArrayList<>(absolutePaths());
-    if (platform != CpuPlatform.AMD64) {
-      entries.add(PLATFORM + platform);
-    }
-    return new HostSetup(ip, plugins, genericResources, entries, origin);
-  }
-
-  /** Returns {@link #paths} without the entry for the platform. */
-  public List<String> absolutePaths() {
-    return paths.stream().filter(entry -> !entry.startsWith(PLATFORM)).toList();
+  public HostSetup withPlatform(CpuPlatform other) {
+    return new HostSetup(ip, plugins, genericResources, paths, other, origin);
   }
 
   /** Returns whether a plugin provides a driver; the tag {@code latest} may be omitted. */

@@ -45,11 +45,6 @@ public interface ImportedCluster {
         .build();
   }
 
-  /** Like {@link #spec}, as the released record. */
-  default Scenario scenario(String name) {
-    return Scenario.of(spec(name));
-  }
-
   /** Parser of swarm files. */
   @FunctionalInterface
   interface Parser {

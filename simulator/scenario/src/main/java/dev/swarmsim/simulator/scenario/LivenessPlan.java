@@ -9,9 +9,11 @@ import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
  * @param healNanos when, in virtual nanoseconds from the start
  * @param core which managers are healed
  * @param withinNanos how long the core may take to converge, in virtual nanoseconds
+ * @param mayBeUntested whether a run passes without having tested it
  * @param line its line in the file, from 1
  */
-public record LivenessPlan(long healNanos, Core core, long withinNanos, int line) {
+public record LivenessPlan(
+    long healNanos, Core core, long withinNanos, boolean mayBeUntested, int line) {
   /** Which managers are healed; workers are healed in any case. */
   public enum Core {
     /** A random quorum of the managers that still have their disks. */
@@ -42,6 +44,7 @@ public record LivenessPlan(long healNanos, Core core, long withinNanos, int line
         .duration("heal", healNanos)
         .unless(core == Core.RANDOM_MAJORITY, "core", core.toString())
         .duration("converge-within", withinNanos)
+        .unless(!mayBeUntested, Expectations.MAY_BE_UNTESTED, "true")
         .toString();
   }
 }

@@ -79,7 +79,13 @@ public record NodeGroup(
   /** Returns the machines that have a role in a swarm file. */
   static NodeGroup of(ImportedCluster origin, NodePlan.Part part) {
     var host =
-        new HostSetup(Optional.empty(), List.of(), new TreeMap<>(), List.of(), Optional.of(origin));
+        new HostSetup(
+            Optional.empty(),
+            List.of(),
+            new TreeMap<>(),
+            List.of(),
+            CpuPlatform.AMD64,
+            Optional.of(origin));
     return new NodeGroup(
         origin.machines(part).size(),
         DEFAULT_NANO_CPUS,
@@ -95,13 +101,6 @@ public record NodeGroup(
   public NodeGroup times(int machines) {
     return new NodeGroup(
         machines, nanoCpus, memoryBytes, zones, labels, engineLabels, host, hostOverrides);
-  }
-
-  /** Returns this group with an Engine label set or removed. */
-  NodeGroup withEngineLabel(String key, Optional<String> value) {
-    var changed = new TreeMap<>(engineLabels);
-    changed.compute(key, (same, old) -> value.orElse(null));
-    return new NodeGroup(count, nanoCpus, memoryBytes, zones, labels, changed, host, hostOverrides);
   }
 
   /** Returns this group with the given setups, by machine name, as its only overrides. */

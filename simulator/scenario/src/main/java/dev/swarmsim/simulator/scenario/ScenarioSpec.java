@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * A parsed scenario: a cluster, its steps, and the expectations. The same seed and program version
- * always give the same run. It is the successor of {@link Scenario}, and can have any orchestrator.
+ * always give the same run.
  */
 public final class ScenarioSpec {
   /** The seed of a file without {@code seed:}. */
@@ -34,8 +34,7 @@ public final class ScenarioSpec {
   private final ExpectedVerdict verdict;
   private final Limits limits;
   private final Optional<Exercise> exercise;
-  private final List<Goal> goals;
-  private final Provisos provisos;
+  private final ScenarioEnd end;
 
   private ScenarioSpec(Builder from) {
     name = from.name;
@@ -55,14 +54,15 @@ public final class ScenarioSpec {
     steps = from.steps;
     swarm = from.swarm;
     liveness = from.liveness;
-    expect = from.expect;
+    expect =
+        from.expect.withClaims(
+            from.expect.claims().stream().map(claim -> claim.among(from.steps)).toList());
     seen = from.seen;
     replay = from.replay;
     verdict = from.verdict;
     limits = from.limits;
     exercise = from.exercise;
-    goals = from.goals;
-    provisos = from.provisos;
+    end = from.end;
   }
 
   /** Returns a builder for a scenario on this cluster, with defaults and no steps. */
@@ -249,7 +249,7 @@ public final class ScenarioSpec {
 
   /** Returns all goals of its exercise. Internal: not a supported API. */
   public List<Goal> goals() {
-    return goals;
+    return exercise.map(Exercise::goals).orElse(List.of());
   }
 
   /**
@@ -258,26 +258,14 @@ public final class ScenarioSpec {
    * <p>Internal: not a supported API.
    */
   public ScenarioSpec with(Exercise other) {
-    boolean sameGoals = exercise.filter(own -> own.goals().equals(other.goals())).isPresent();
-    return with(other, sameGoals ? goals : other.goals());
-  }
-
-  /** Like {@link #with(Exercise)}, with all its goals. Internal: not a supported API. */
-  public ScenarioSpec with(Exercise other, List<? extends Goal> all) {
     Builder builder = but();
-    builder.goals = List.copyOf(all);
     builder.exercise = Optional.of(other);
     return builder.endsNanos(builder.build().standardEndNanos()).build();
   }
 
-  /** Internal: not a supported API. */
-  public Provisos provisos() {
-    return provisos;
-  }
-
-  /** Returns the claims with their provisos. Internal: not a supported API. */
-  public List<StatedClaim> statedClaims() {
-    return provisos.applyTo(expect, steps);
+  /** Returns whether a run may continue after {@link #endsNanos}. */
+  public ScenarioEnd end() {
+    return end;
   }
 
   /** Returns what runs on the machines. */
@@ -346,8 +334,7 @@ public final class ScenarioSpec {
         verdict,
         limits,
         exercise,
-        goals,
-        provisos);
+        end);
   }
 
   @Override
@@ -390,8 +377,7 @@ public final class ScenarioSpec {
     private ExpectedVerdict verdict = new ExpectedVerdict.Holds();
     private Limits limits = Limits.STANDARD;
     private Optional<Exercise> exercise = Optional.empty();
-    private List<Goal> goals = List.of();
-    private Provisos provisos = Provisos.NONE;
+    private ScenarioEnd end = ScenarioEnd.BY_TIME;
 
     private Builder() {}
 
@@ -419,8 +405,7 @@ public final class ScenarioSpec {
       verdict = from.verdict;
       limits = from.limits;
       exercise = from.exercise;
-      goals = from.goals;
-      provisos = from.provisos;
+      end = from.end;
     }
 
     /** Builds the scenario. */
@@ -570,9 +555,9 @@ public final class ScenarioSpec {
       return this;
     }
 
-    /** Internal: not a supported API. */
-    public Builder provisos(Provisos value) {
-      provisos = value;
+    /** Sets {@link ScenarioSpec#end()}. */
+    public Builder end(ScenarioEnd value) {
+      end = value;
       return this;
     }
   }

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param line its line in the file, from 1
  * @param mayFail whether its target may match no node, or its command may fail
  * @param when the condition it waits for after {@code atNanos}; empty to run at that time
+ * @param mayBeUntested whether a run passes although this step has not run, or has had no effect
  */
 public record Step(
     Optional<String> id,
@@ -21,7 +22,8 @@ public record Step(
     Optional<Long> forNanos,
     int line,
     boolean mayFail,
-    Optional<Trigger> when) {
+    Optional<Trigger> when,
+    boolean mayBeUntested) {
   /** Creates a step without a trigger. */
   public Step(
       Optional<String> id,
@@ -30,7 +32,7 @@ public record Step(
       Optional<Long> forNanos,
       int line,
       boolean mayFail) {
-    this(id, atNanos, action, forNanos, line, mayFail, Optional.empty());
+    this(id, atNanos, action, forNanos, line, mayFail, Optional.empty(), false);
   }
 
   /** Creates a step that must not fail. */
@@ -46,12 +48,12 @@ public record Step(
 
   /** Returns a copy with another action, for example with resolved targets. */
   public Step doing(Action other) {
-    return new Step(id, atNanos, other, forNanos, line, mayFail, when);
+    return new Step(id, atNanos, other, forNanos, line, mayFail, when, mayBeUntested);
   }
 
   /** Returns the same step at another time, in virtual nanoseconds from the start. */
   public Step at(long otherNanos) {
-    return new Step(id, otherNanos, action, forNanos, line, mayFail, when);
+    return new Step(id, otherNanos, action, forNanos, line, mayFail, when, mayBeUntested);
   }
 
   /** Returns the step's time plus its duration, in virtual nanoseconds from the start. */

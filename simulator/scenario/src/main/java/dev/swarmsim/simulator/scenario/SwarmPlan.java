@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param commands the commands to draw from
  * @param vary sections that a seed randomizes: {@code managers}, {@code workers}, {@code settings},
  *     {@code network}, {@code disk}
+ * @param mayBeUntested whether a campaign passes although one of these has never succeeded
  * @param line its line in the file, from 1
  */
 public record SwarmPlan(
@@ -33,6 +34,7 @@ public record SwarmPlan(
     Range operations,
     List<Kind> commands,
     Optional<Template.Keys> vary,
+    boolean mayBeUntested,
     int line) {
   /** The default fault duration: 1 s to 1 m, on a logarithmic scale. */
   public static final Range USUAL_LENGTH = Range.durations(1_000_000_000L, 60_000_000_000L, true);
@@ -97,7 +99,7 @@ public record SwarmPlan(
       map.put("operations", operations.toString()).put("commands", list(commands));
     }
     vary.ifPresent(keys -> map.put("vary", keys.toString()));
-    return map.toString();
+    return map.unless(!mayBeUntested, Expectations.MAY_BE_UNTESTED, "true").toString();
   }
 
   private static String list(List<Kind> kinds) {

@@ -2,8 +2,8 @@
  * The model of a scenario, and the table of faults. {@code docs/reference/scenario.md} is the
  * user's reference.
  *
- * <p>Start at {@link dev.swarmsim.simulator.scenario.ScenarioSpec}, which {@link
- * dev.swarmsim.simulator.scenario.ScenarioReader} reads from a file. Its parts are:
+ * <p>Start at {@link dev.swarmsim.simulator.scenario.ScenarioSpec}, which {@code
+ * read.ScenarioReader} reads from a file. Its parts are:
  *
  * <ul>
  *   <li>the machines: {@code ClusterLayout}, {@code NodeGroup}, {@code NodePlan} and {@code
@@ -18,9 +18,7 @@
  * </ul>
  *
  * <p>Each fault has a {@code FaultKind} beside its record, whose {@code FaultKey}s have a {@code
- * ValueFormat}. To add one, see {@link dev.swarmsim.simulator.scenario.FaultCatalogue}. {@code
- * Scenario}, {@code ClusterPlan} and {@code Behaviours} are the released predecessors of {@code
- * ScenarioSpec}, {@code ClusterLayout} and {@code ContainerBehaviours}.
+ * ValueFormat}. To add one, see {@link dev.swarmsim.simulator.scenario.FaultCatalogue}.
  *
  * <p>This package parses no YAML and runs nothing. The sub-packages {@code read} and {@code write}
  * convert between files and the model, with the help of {@code yaml.input} and {@code yaml.output}.

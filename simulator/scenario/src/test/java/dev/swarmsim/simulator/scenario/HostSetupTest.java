@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Addresses, plugins, generic resources and host paths in scenario files. */
 class HostSetupTest {
-  private static final ScenarioParser READER =
-      new ScenarioReader(List.of(), line -> Optional.empty()).parser();
+  private static final ScenarioReader READER =
+      ScenarioReader.of(
+          new Dialect(List.of(), line -> Optional.empty()),
+          OrchestratorProfile.SWARM,
+          OrchestratorProfile.KUBERNETES);
 
   @Test
   void defaultAddressesAreValidAndUniqueUpToTheLimit() throws ScenarioException {

@@ -1,9 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.scenario.Expectations.During;
-import dev.swarmsim.simulator.scenario.Expectations.Eventually;
-import dev.swarmsim.simulator.scenario.Expectations.Moment;
 import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.ExpressionException;
@@ -114,6 +111,15 @@ public final class RandomScenarios {
     return new ScenarioFiles(files, Optional.empty());
   }
 
+  private Claim claim(Claim.Form form, long from, Condition that) {
+    boolean waits = form == Claim.Form.EVENTUALLY || form == Claim.Form.SETTLES;
+    long deadline = waits ? from + texts.duration() : from;
+    var claim = new Claim(form, from, deadline, deadline, that, 0);
+    return claim.hasSpan()
+        ? claim.endingAt(random.nextBoolean() ? Long.MAX_VALUE : deadline + texts.duration())
+        : claim;
+  }
+
   private Expectations expect(ClusterLayout cluster, List<Step> steps) {
     var vocabulary = new Vocabulary(cluster.names(), Optional.empty());
     Supplier<Condition> that =
@@ -124,20 +130,11 @@ public final class RandomScenarios {
         checks.add(new NamedCheck(name, 0));
       }
     }
-    Supplier<During> during =
-        () -> {
-          long from = random.nextBoolean() ? 0 : timeNanos(steps);
-          long to = random.nextBoolean() ? Long.MAX_VALUE : from + texts.duration();
-          return new During(from, to, that.get(), 0);
-        };
-    return new Expectations(
-        checks,
-        texts.several(during),
-        texts.several(during),
-        texts.several(() -> new Moment(timeNanos(steps), that.get(), 0)),
-        texts.several(() -> new Eventually(timeNanos(steps), texts.duration(), that.get(), 0)),
-        List.of(),
-        sometimes(this::history));
+    var claims = new ArrayList<Claim>();
+    for (Claim.Form form : Claim.Form.values()) {
+      claims.addAll(texts.several(() -> claim(form, timeNanos(steps), that.get())));
+    }
+    return new Expectations(checks, claims, List.of(), sometimes(this::history));
   }
 
   private Expectations.History history() {

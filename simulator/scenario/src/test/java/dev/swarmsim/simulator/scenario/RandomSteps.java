@@ -42,7 +42,9 @@ final class RandomSteps {
       Optional<Long> lasting = lasts ? Optional.of(texts.duration()) : Optional.empty();
       boolean waits = random.nextInt(4) == 0;
       Optional<Trigger> when = waits ? Optional.of(trigger()) : Optional.empty();
-      steps.add(new Step(id, atNanos, action, lasting, 0, random.nextBoolean(), when));
+      steps.add(
+          new Step(
+              id, atNanos, action, lasting, 0, random.nextBoolean(), when, random.nextBoolean()));
       boolean heals =
           action instanceof NodeFault.Slow
               || (action instanceof LinkFault link && link.endsByItself());
@@ -136,7 +138,8 @@ final class RandomSteps {
   }
 
   private Action docker(String words) {
-    return new Action.Docker(
+    return new Action.Command(
+        "docker",
         one(),
         "service " + words.replaceAll("\\R", " ").strip(),
         texts.several(texts::text),

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,14 +42,16 @@ public final class ScenarioTexts {
   private ScenarioTexts() {}
 
   /** A reader that knows Raft's checks and rejects docker commands that begin with «frobnicate». */
-  public static ScenarioParser reader() {
-    return new ScenarioReader(
+  public static ScenarioReader reader() {
+    return ScenarioReader.of(
+        new Dialect(
             CHECKS,
             command ->
                 command.startsWith("frobnicate")
                     ? Optional.of("docker: 'frobnicate' is not a docker command.")
-                    : Optional.empty())
-        .parser();
+                    : Optional.empty()),
+        OrchestratorProfile.SWARM,
+        OrchestratorProfile.KUBERNETES);
   }
 
   public static ScenarioSpec read(String text) throws ScenarioException {

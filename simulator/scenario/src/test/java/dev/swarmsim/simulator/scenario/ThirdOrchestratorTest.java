@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +25,13 @@ final class ThirdOrchestratorTest {
         - {at: 20s, storectl: get b, refused: no such key}
       """;
 
-  private final ScenarioParser parser = ScenarioParser.ofSyntax(STORE);
+  private final ScenarioReader parser = ScenarioReader.ofSyntax(STORE);
 
   @Test
   void stepOfItsClientIsRead() throws ScenarioException {
     assertEquals(
         List.of(
-            new Action.OtherClient(
+            new Action.Command(
                 "storectl",
                 new Target.Node("m2"),
                 "put a 1",
@@ -40,7 +40,7 @@ final class ThirdOrchestratorTest {
                 Optional.empty(),
                 Optional.of(0),
                 Optional.of("REPLY")),
-            new Action.OtherClient(
+            new Action.Command(
                 "storectl",
                 Target.Group.A_LIVE_MANAGER,
                 "get b",
@@ -70,18 +70,6 @@ final class ThirdOrchestratorTest {
             () -> ScenarioTexts.read(ScenarioTexts.withSteps("{at: 1s, storectl: get b}")));
 
     assertTrue(error.problems().getFirst().message().contains("\"storectl\""), error.getMessage());
-  }
-
-  @Test
-  void releasedRecordRejectsItAndNamesReadSpec() throws ScenarioException {
-    ScenarioSpec spec = new ScenarioReader(parser).readSpec("third.yml", TEXT);
-
-    var error = assertThrows(IllegalArgumentException.class, () -> Scenario.of(spec));
-
-    assertEquals(
-        "a Scenario cannot have the orchestrator store; use a ScenarioSpec, as from"
-            + " ScenarioReader.readSpec",
-        error.getMessage());
   }
 
   private static List<Action> actions(ScenarioSpec scenario) {

@@ -166,12 +166,6 @@ public final class Checks {
     return Stream.concat(ALL.stream(), CustomChecks.installed().stream()).toList();
   }
 
-  /** Creates all built-in checks and the given custom ones. */
-  public static Checks allWith(List<Kind> custom, Consumer<Violation> violations) {
-    return new Checks(
-        Stream.concat(ALL.stream(), custom.stream()).map(Kind::name).toList(), custom, violations);
-  }
-
   /** Returns the names of all {@linkplain #available available} checks. */
   public static List<String> names() {
     return available().stream().map(Kind::name).toList();

@@ -27,15 +27,4 @@ public interface Connectivity {
   default boolean connected(String a, String b) {
     return reaches(a, b) && reaches(b, a);
   }
-
-  /**
-   * Returns the time of the last step of the clock that drives a node's timers: always -1, for
-   * never.
-   *
-   * @deprecated timers use the monotonic clock, which is never stepped
-   */
-  @Deprecated
-  default long clockSteadySinceNanos(String node) {
-    return -1;
-  }
 }

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.check;
 
+import dev.swarmsim.simulator.cluster.ClusterCheck;
+
 /**
  * A user's invariant. It reports a violation by throwing {@link AssertionError}, so any assertion
  * library works. Any other exception also fails the check, and is reported with its location.
@@ -9,7 +11,7 @@ package dev.swarmsim.simulator.check;
  * group of each run gets a new instance, which is called on one thread. It must not use the real
  * clock or unseeded randomness, or failures will not repeat.
  */
-public interface CustomCheck extends StepCheck {
+public interface CustomCheck extends StepCheck, ClusterCheck {
   /** Returns a one-line description for {@code swarmsim list checks}. */
   default String about() {
     return getClass().getName();

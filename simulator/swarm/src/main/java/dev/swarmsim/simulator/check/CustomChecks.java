@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.check;
 
+import dev.swarmsim.simulator.cluster.ClusterCheck;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
@@ -42,8 +43,10 @@ public final class CustomChecks {
    * @param factory returns a new instance on each call
    * @throws IllegalArgumentException if the name is invalid or belongs to a built-in check
    */
-  public static Checks.Kind kind(Supplier<? extends CustomCheck> factory) {
-    CustomCheck sample = factory.get();
+  public static Checks.Kind kind(Supplier<? extends ClusterCheck> factory) {
+    if (!(factory.get() instanceof CustomCheck sample)) {
+      throw new IllegalArgumentException("a check of a swarm must implement CustomCheck");
+    }
     String name = sample.name();
     String subject = "%s is named \"%s\"".formatted(sample.getClass().getName(), name);
     if (name == null || !name.matches("[a-z][a-z0-9-]*")) {
@@ -55,7 +58,7 @@ public final class CustomChecks {
     return new Checks.Kind(
         name,
         sample.about(),
-        (shared, violations) -> new CustomCheckAdapter(factory.get(), violations));
+        (shared, violations) -> new CustomCheckAdapter((CustomCheck) factory.get(), violations));
   }
 
   /** Of two rows with the same name and description, the later one counts. */

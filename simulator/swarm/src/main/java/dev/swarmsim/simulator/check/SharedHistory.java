@@ -26,11 +26,6 @@ public final class SharedHistory {
     return desiredTasks;
   }
 
-  /** Returns the highest commit index that any member has reached. */
-  public long committedIndex() {
-    return raft().committedIndex();
-  }
-
   /** Returns the latest committed membership; empty before the first. */
   public Configuration configuration() {
     return raft().configuration();

@@ -6,9 +6,9 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.yaml.input.YamlTree;
@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Collects the names of all services that existed, or that a command tried to create. */
-final class ServiceNames implements SwarmObserver, ClusterObserver {
+final class ServiceNames implements SwarmObserver, Observer {
   private static final Pattern NAMED = Pattern.compile("--name[= ]['\"]?([\\w.-]+)");
 
   private final Set<String> existed = new TreeSet<>();

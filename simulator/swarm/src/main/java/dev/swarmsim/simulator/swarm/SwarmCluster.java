@@ -10,6 +10,7 @@ import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.cluster.ClusterAudit;
 import dev.swarmsim.simulator.cluster.ClusterContainers;
+import dev.swarmsim.simulator.cluster.ClusterOption;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.ListableObjects;
@@ -87,14 +88,7 @@ public final class SwarmCluster implements SimCluster {
   SwarmCluster(ClusterSetup setup) {
     this.setup = setup;
     this.checks = createChecks();
-    this.world =
-        setup
-            .settings()
-            .options(SwarmOption.WorldFactory.class)
-            .findFirst()
-            .map(SwarmOption.WorldFactory::create)
-            .orElse(SimWorld::create)
-            .apply(plan(), checks);
+    this.world = new SimWorld(plan(), checks);
     this.view = new SwarmView(world);
     this.facts = new WorldFacts(world);
     this.events = new WorldRelay(setup.events());
@@ -121,8 +115,8 @@ public final class SwarmCluster implements SimCluster {
         CustomChecks.installedAnd(
             setup
                 .settings()
-                .options(SwarmOption.AddedCheck.class)
-                .map(SwarmOption.AddedCheck::kind));
+                .options(ClusterOption.AddedCheck.class)
+                .map(added -> CustomChecks.kind(added.factory())));
     var names = new LinkedHashSet<>(setup.checks().isEmpty() ? Checks.names() : setup.checks());
     custom.forEach(kind -> names.add(kind.name()));
     return new Checks(
@@ -139,9 +133,9 @@ public final class SwarmCluster implements SimCluster {
     List<LoopFactory> loops =
         setup
             .settings()
-            .options(SwarmOption.Loops.class)
+            .options(LeaderLoops.class)
             .findFirst()
-            .map(SwarmOption.Loops::factories)
+            .map(LeaderLoops::factories)
             .orElseGet(() ->
                 setup.explains()
                     ? OrchestratorLoops.all(reasons::placed)

@@ -1,8 +1,7 @@
 /**
  * Swarm as a plug-in. Start at {@code SwarmPlugin}, which creates a {@code SwarmCluster}. That
- * joins the daemons of {@code simulator.world} and the checks of {@code simulator.check}, whose
- * packages keep their released names, with the explanations, drawing and clients of the packages
- * below this one.
+ * joins the daemons of {@code world} and the checks of {@code simulator.check} with the
+ * explanations, drawing and clients of the other packages.
  *
  * <p>Internal: not a supported API.
  */

@@ -63,15 +63,6 @@ public final class Inspector {
             .toList());
   }
 
-  /**
-   * Returns the state of a node's Raft member; empty if none runs there.
-   *
-   * @throws IllegalArgumentException if there is no machine of that name
-   */
-  public Optional<RaftPage> raft(String node) {
-    return world.daemon(node).flatMap(Daemon::manager).map(this::raft);
-  }
-
   private static NodePage.Membership membership(SavedNode saved, Optional<Daemon> daemon) {
     return new NodePage.Membership(
         saved.nodeId(),

@@ -75,6 +75,11 @@ public final class ReadingEngine implements Engine, Transactor {
   }
 
   @Override
+  public EngineContainers lifecycle() {
+    throw unsupported();
+  }
+
+  @Override
   public CompletableFuture<ControlReply> control(ControlRequest request) {
     var result = new CompletableFuture<ControlReply>();
     // Any seed will do: only a write draws random numbers.
@@ -169,12 +174,6 @@ public final class ReadingEngine implements Engine, Transactor {
   @Override
   public EngineNetworks networks() {
     return engine.networks();
-  }
-
-  @Override
-  @Deprecated
-  public EngineContainers life() {
-    throw unsupported();
   }
 
   @Override

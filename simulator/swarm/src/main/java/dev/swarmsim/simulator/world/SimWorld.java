@@ -21,6 +21,7 @@ import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.fault.Injectors;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import dev.swarmsim.simulator.net.SimNetwork;
 import dev.swarmsim.simulator.net.Wires;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
@@ -38,7 +39,6 @@ import dev.swarmsim.simulator.world.node.Environment;
 import dev.swarmsim.simulator.world.node.Gossip;
 import dev.swarmsim.simulator.world.node.IssuedCertificates;
 import dev.swarmsim.simulator.world.node.Machine;
-import dev.swarmsim.simulator.world.node.MachineState;
 import dev.swarmsim.simulator.world.node.Machines;
 import dev.swarmsim.simulator.world.node.RaftGroups;
 import dev.swarmsim.simulator.world.node.SavedNode;
@@ -58,7 +58,7 @@ import java.util.random.RandomGenerator;
  * <p>Time, network and machines belong to its {@link Infrastructure}, which sees the swarm as a
  * {@link SwarmSoftware}. Events are published through {@link WorldEvents}.
  */
-public class SimWorld implements Connectivity, Environment {
+public final class SimWorld implements Connectivity, Environment {
   private final Infrastructure infrastructure;
   private final Injectors injectors;
   private final Machines machines = new Machines();
@@ -71,10 +71,9 @@ public class SimWorld implements Connectivity, Environment {
   private final Gossip gossip;
   private final Settings settings;
 
-  private final MemberFactory members;
+  private final RaftMembers members;
   private final List<LoopFactory> loops;
   private final WorldEvents events;
-  private final Faults faults;
   private final Mesh mesh;
   private final SiteInjector site;
   private final Backups backups;
@@ -86,8 +85,12 @@ public class SimWorld implements Connectivity, Environment {
 
   private Optional<SwarmFile> imported = Optional.empty();
 
-  @SuppressWarnings("this-escape") // The parts only store the reference.
-  SimWorld(WorldPlan plan, Checks checks) {
+  /**
+   * Creates a world with all machines powered off.
+   *
+   * @param checks receives every event as it happens
+   */
+  public SimWorld(WorldPlan plan, Checks checks) {
     this.infrastructure = new Infrastructure(plan.infrastructure());
     this.injectors = new Injectors(infrastructure);
     this.writeObstacle = Writability.watch(new SwarmWritePath(this));
@@ -101,7 +104,6 @@ public class SimWorld implements Connectivity, Environment {
     this.loops = plan.loops();
     this.backups = new Backups(infrastructure, machines, groups);
     this.events = new WorldEvents(infrastructure, checks, backups::committed);
-    this.faults = new Faults(injectors, new ContainerInjector(machines));
     this.gossip = new Gossip(machines, network(), this);
     this.mesh = new Mesh(machines, gossip);
     this.site = new SiteInjector(infrastructure, machines, gossip.underlay());
@@ -115,15 +117,6 @@ public class SimWorld implements Connectivity, Environment {
     network().onHandshake(daemons.tls()::handshake);
     infrastructure.listen(events);
     infrastructure.install(new SwarmSoftware(this));
-  }
-
-  /**
-   * Creates a world with all machines powered off.
-   *
-   * @param checks receives every event as it happens
-   */
-  public static SimWorld create(WorldPlan plan, Checks checks) {
-    return new SimWorld(plan, checks);
   }
 
   /** Returns the machines, network and event queue on which the swarm runs. */
@@ -373,11 +366,6 @@ public class SimWorld implements Connectivity, Environment {
 
   // ---- Queries and controls
 
-  /** Returns the rolling hash of all events so far. */
-  public Trace trace() {
-    return new Trace(infrastructure.trace());
-  }
-
   /** Returns the names of all machines, in the order of the plan. */
   public List<String> names() {
     return infrastructure.names();
@@ -386,11 +374,6 @@ public class SimWorld implements Connectivity, Environment {
   /** Returns the number of message batches that the network has delivered. */
   public long delivered() {
     return network().counters().delivered();
-  }
-
-  /** Returns the state of a machine. */
-  public MachineState state(String name) {
-    return machine(name).state();
   }
 
   /** Returns whether a machine's saved role is manager, even while it is off. */
@@ -417,16 +400,6 @@ public class SimWorld implements Connectivity, Environment {
         .map(container -> container.name().substring(0, container.name().lastIndexOf('.')))
         .sorted()
         .toList();
-  }
-
-  /** Returns whether Raft's messages travel as datagrams. */
-  public boolean carriesDatagrams() {
-    return infrastructure.carriesDatagrams();
-  }
-
-  /** Returns the faults with their effects as texts; {@link #injectors} returns values. */
-  public Faults faults() {
-    return faults;
   }
 
   /** Returns the routing mesh and DNS. */

@@ -8,12 +8,12 @@ import dev.swarmsim.simulator.host.MachinePlatform;
 import dev.swarmsim.simulator.imported.SwarmFile;
 import dev.swarmsim.simulator.machine.InfrastructurePlan;
 import dev.swarmsim.simulator.machine.SimMachine;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import dev.swarmsim.simulator.net.DatagramModel;
 import dev.swarmsim.simulator.scenario.ClockModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.time.EventQueue;
@@ -48,7 +48,7 @@ public record WorldPlan(
     Workload workload,
     ClockModel clocks,
     Optional<DatagramModel> datagrams,
-    MemberFactory members,
+    RaftMembers members,
     List<LoopFactory> loops) {
   public WorldPlan {
     nodes = List.copyOf(nodes);
@@ -64,7 +64,7 @@ public record WorldPlan(
       NetworkModel.Wire wire,
       Distribution sync,
       Workload workload,
-      MemberFactory members,
+      RaftMembers members,
       List<LoopFactory> loops) {
     this(
         seed,
@@ -89,7 +89,7 @@ public record WorldPlan(
       NetworkModel.Wire wire,
       Distribution sync,
       Workload workload,
-      MemberFactory members) {
+      RaftMembers members) {
     this(seed, nodes, settings, delay, wire, sync, workload, members, OrchestratorLoops.all());
   }
 
@@ -100,7 +100,7 @@ public record WorldPlan(
       List<NodePlan> nodes,
       NetworkModel.Wire wire,
       Workload workload,
-      MemberFactory members,
+      RaftMembers members,
       List<LoopFactory> loops) {
     return new WorldPlan(
         seed + SwarmFile.of(scenario).map(ImportedStore::seedOffset).orElse(0L),
@@ -129,19 +129,5 @@ public record WorldPlan(
     var networks = new LocalNetworks(streams.stream("networks", host.name()));
     containers.platform().checkNetworksWith(networks::checkInstanceOf);
     return new Machine(host, containers, networks);
-  }
-
-  /**
-   * Like {@link #of(ScenarioSpec, long, List, NetworkModel.Wire, Workload, MemberFactory, List)}.
-   */
-  public static WorldPlan of(
-      Scenario scenario,
-      long seed,
-      List<NodePlan> nodes,
-      NetworkModel.Wire wire,
-      Workload workload,
-      MemberFactory members,
-      List<LoopFactory> loops) {
-    return of(scenario.toSpec(), seed, nodes, wire, workload, members, loops);
   }
 }

@@ -53,10 +53,9 @@
  *   <li>published ports and DNS: {@link Mesh}; each node learns about tasks on other nodes through
  *       {@link dev.swarmsim.simulator.world.node.Gossip Gossip}
  *   <li>the first swarm of a scenario: {@link InitialSwarm}, or {@link ImportedSwarm}
- *   <li>faults: {@code simulator.machine.fault}, and {@link ContainerInjector}. {@link Faults} and
- *       the classes that it returns only keep released methods working
- *   <li>observing a run: {@link WorldEvents} passes every event to the {@link Trace} hash, the
- *       checks, the observers and the {@link RunLogWriter}, which writes the readable log
+ *   <li>faults: {@code simulator.machine.fault}, and {@link ContainerInjector}
+ *   <li>observing a run: {@link WorldEvents} passes every event to the trace hash, the checks, the
+ *       observers and the {@link RunLogWriter}, which writes the readable log
  *   <li>querying a run: {@link WorldFacts} for the conditions of a scenario, {@link WorldTargets}
  *       for its targets, {@link Inspector} for the full state of a node
  * </ul>

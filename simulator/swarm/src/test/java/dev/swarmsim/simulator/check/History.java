@@ -14,7 +14,7 @@ import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.Snapshot;
-import dev.swarmsim.simulator.world.MemberFactory;
+import dev.swarmsim.simulator.machine.raft.RaftMembers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class History {
   private final List<Violation> breaches = new ArrayList<>();
   private final Checks checks;
   private final TreeMap<String, RaftNode> nodes = new TreeMap<>();
-  private final MemberFactory members;
+  private final RaftMembers members;
   private final DurableState initialState;
   private long nowNanos;
 
@@ -51,11 +51,11 @@ final class History {
   }
 
   /** The same of members that may have a rule broken. */
-  History(String check, MemberFactory members) {
+  History(String check, RaftMembers members) {
     this(check, members, DurableState.founding(ALL));
   }
 
-  private History(String check, MemberFactory members, DurableState initialState) {
+  private History(String check, RaftMembers members, DurableState initialState) {
     this.members = members;
     this.initialState = initialState;
     checks = new Checks(List.of(check), breaches::add);

@@ -3,10 +3,10 @@ package dev.swarmsim.simulator.swarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class ComposeTest {
   private static final Path PROJECTS = Path.of("src/test/resources/compose-projects");
 
   @TempDir Path directory;
-  private SimStage stage;
+  private WorldStage stage;
 
   @BeforeEach
   void formSwarm() throws IOException, ScenarioException {
@@ -40,7 +40,7 @@ class ComposeTest {
         Files.writeString(
             directory.resolve("s.yaml"),
             "{scenario: 1, name: s, cluster: {managers: 1, workers: 0}}");
-    stage = SwarmRun.open(SwarmRun.PARSER.read(file), RunSettings.DEFAULT);
+    stage = SwarmRun.open(SwarmRun.PARSER.read(file), RunOptions.DEFAULT);
   }
 
   private TerminalLine start(String text) {

@@ -8,7 +8,7 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +28,9 @@ final class Convergence {
   /** The scheduler looks at a new task within a second. */
   private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final SimStage stage;
+  private final WorldStage stage;
 
-  Convergence(SimStage stage) {
+  Convergence(WorldStage stage) {
     this.stage = stage;
   }
 

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ class LateResponseTest {
             """);
     List<RunLogLine> log = new ArrayList<>();
 
-    SwarmRun.of(scenario, RunSettings.DEFAULT.loggedTo(log::add));
+    SwarmRun.of(scenario, RunOptions.DEFAULT.loggedTo(log::add));
 
     assertEquals(
         "docker service scale web=5  (typed 20 seconds ago)", before(log, "web: Error response"));

@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.swarm;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.machine.fault.Injectors;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.time.RandomStreams;
-import dev.swarmsim.simulator.world.Faults;
 import dev.swarmsim.simulator.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +38,9 @@ final class RandomWorkload {
       """;
 
   private final RandomGenerator random;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final SimWorld world;
-  private final Faults faults;
+  private final Injectors faults;
   private final List<String> machines;
   private final List<String> log = new ArrayList<>();
 
@@ -48,17 +48,17 @@ final class RandomWorkload {
     this.random = new RandomStreams(seed).stream("unrest");
     try {
       var scenario = SwarmRun.PARSER.read("unrest", SWARM);
-      var options = RunSettings.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
+      var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
       this.stage = SwarmRun.open(scenario, options);
     } catch (ScenarioException malformed) {
       throw new IllegalStateException(malformed.getMessage(), malformed);
     }
     this.world = SwarmCluster.of(stage.cluster()).world();
-    this.faults = world.faults();
+    this.faults = world.injectors();
     this.machines = world.names();
   }
 
-  SimStage stage() {
+  WorldStage stage() {
     return stage;
   }
 
@@ -96,7 +96,7 @@ final class RandomWorkload {
     }
     String manager = managers.get(random.nextInt(managers.size()));
     print(manager + " $ docker " + line);
-    Stage.Printed printed = stage.docker(manager, line, 30 * SECOND);
+    WorldStage.Printed printed = stage.docker(manager, line, 30 * SECOND);
     if (printed.exitCode() != 0) {
       print("  " + printed.stderr().strip());
     }
@@ -107,10 +107,10 @@ final class RandomWorkload {
     int kind = random.nextInt(6);
     print(List.of("crash", "kill", "pause", "isolate", "heal", "restart").get(kind) + " " + one);
     switch (kind) {
-      case 0 -> faults.crash(one);
-      case 1 -> faults.kill(one);
-      case 2 -> faults.pause(one);
-      case 3 -> faults.isolate("cut", one, random.nextInt(3) > 0, random.nextInt(3) > 0);
+      case 0 -> faults.power().crash(one, NodeFault.Losing.UNSYNCED);
+      case 1 -> faults.processes().kill(one, Optional.empty());
+      case 2 -> faults.processes().pause(one, Optional.empty());
+      case 3 -> faults.links().isolate("cut", one, random.nextInt(3) > 0, random.nextInt(3) > 0);
       case 4 -> {
         faults.heal(Optional.empty());
         faults.resume(machines);

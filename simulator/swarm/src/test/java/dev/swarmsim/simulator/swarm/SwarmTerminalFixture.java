@@ -3,10 +3,10 @@ package dev.swarmsim.simulator.swarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ abstract class SwarmTerminalFixture {
       "docker service create -q --name web --replicas 3 -p 8080:80 nginx > /dev/null";
 
   @TempDir Path directory;
-  SimStage stage;
+  WorldStage stage;
 
   @BeforeEach
   void formSwarm() throws IOException, ScenarioException {
@@ -33,7 +33,7 @@ abstract class SwarmTerminalFixture {
             directory.resolve("s.yaml"),
             "{scenario: 1, name: s, seed: %d, cluster: {managers: 3, workers: 2}, files: {a.txt: inline}}"
                 .formatted(SEED));
-    stage = SwarmRun.open(SwarmRun.PARSER.read(file), RunSettings.DEFAULT);
+    stage = SwarmRun.open(SwarmRun.PARSER.read(file), RunOptions.DEFAULT);
   }
 
   TerminalLine start(String node, String text) {

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.terminal.ClusterTerminal;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -448,10 +448,10 @@ docker info --format '{{.Swarm.LocalNodeState}}'\
         """;
 
     assertTrue(
-        SwarmRun.of(SwarmRun.PARSER.read("s", scenario.formatted("$TOKEN 2")), RunSettings.DEFAULT)
+        SwarmRun.of(SwarmRun.PARSER.read("s", scenario.formatted("$TOKEN 2")), RunOptions.DEFAULT)
             .held());
     assertFalse(
-        SwarmRun.of(SwarmRun.PARSER.read("s", scenario.formatted("$TOKEN 1")), RunSettings.DEFAULT)
+        SwarmRun.of(SwarmRun.PARSER.read("s", scenario.formatted("$TOKEN 1")), RunOptions.DEFAULT)
             .held());
   }
 }

@@ -8,9 +8,8 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -31,12 +30,12 @@ final class TimedSwarm {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double LIMIT_SECONDS = 120;
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final SplittableRandom phase;
   private boolean failedOnce;
   private boolean namedAnother;
 
-  private TimedSwarm(SimStage stage, long seed) {
+  private TimedSwarm(WorldStage stage, long seed) {
     this.stage = stage;
     this.phase = new SplittableRandom(seed);
   }
@@ -55,7 +54,7 @@ final class TimedSwarm {
             .formatted(cluster);
     try {
       ScenarioSpec scenario = SwarmRun.PARSER.read("timing", text);
-      var options = RunSettings.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
+      var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
       return new TimedSwarm(SwarmRun.open(scenario, options), seed);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
@@ -86,7 +85,7 @@ final class TimedSwarm {
   }
 
   void docker(String node, String line) {
-    Stage.Printed printed = stage.docker(node, line, TIMEOUT_NANOS);
+    WorldStage.Printed printed = stage.docker(node, line, TIMEOUT_NANOS);
     if (printed.exitCode() != 0) {
       throw new AssertionError("docker " + line + ": " + printed.stderr());
     }

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.swarm;
 
 import dev.swarmsim.scheduler.model.NodeStatus;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class TimingTrials {
 
   private static Map<String, Double> leaderCrash(long seed) {
     var swarm = TimedSwarm.of("managers: 3, workers: 2", seed).service(10).settle();
-    swarm.world().faults().crash(List.of("m1"));
+    swarm.world().injectors().power().crash(List.of("m1"), NodeFault.Losing.UNSYNCED);
     return swarm.watch(
         Map.of(
             "new_leader", () -> swarm.ledByAnotherThan("m1"),
@@ -47,7 +48,7 @@ final class TimingTrials {
 
   private static Map<String, Double> leaderPartition(long seed) {
     var swarm = TimedSwarm.of("managers: 3, workers: 2", seed).service(10).settle();
-    swarm.world().faults().isolate(CUT, List.of("m1"), true, true);
+    swarm.world().injectors().links().isolate(CUT, List.of("m1"), true, true);
     var times =
         swarm.watch(
             Map.of(
@@ -55,7 +56,7 @@ final class TimingTrials {
                 "old_leader_gives_up", () -> swarm.hasGivenUp("m1"),
                 "old_down", () -> swarm.isState("m1", NodeStatus.State.DOWN)));
     swarm.settle();
-    swarm.world().faults().heal(Optional.of(CUT));
+    swarm.world().injectors().heal(Optional.of(CUT));
     times.putAll(
         swarm.watch(Map.of("heal_old_answers", () -> swarm.hasNamedAnotherLeader("m1", "m1"))));
     return times;
@@ -69,26 +70,26 @@ final class TimingTrials {
 
   private static Map<String, Double> quorumLoss(long seed) {
     var swarm = TimedSwarm.of("managers: 3, workers: 1", seed).service(4).settle();
-    swarm.world().faults().crash(List.of("m2", "m3"));
+    swarm.world().injectors().power().crash(List.of("m2", "m3"), NodeFault.Losing.UNSYNCED);
     var times = swarm.watch(Map.of("leader_gives_up", () -> swarm.hasGivenUp("m1")));
     swarm.settle();
-    swarm.world().faults().restart(List.of("m2"));
+    swarm.world().injectors().restart(List.of("m2"));
     times.putAll(swarm.watch(Map.of("leader_again", () -> swarm.ledByAnotherThan(""))));
     return times;
   }
 
   private static Map<String, Double> workerCrash(long seed) {
     var swarm = TimedSwarm.of("managers: 1, workers: 3", seed).service(8).settle();
-    swarm.world().faults().crash(List.of("w1"));
+    swarm.world().injectors().power().crash(List.of("w1"), NodeFault.Losing.UNSYNCED);
     return lost(swarm);
   }
 
   private static Map<String, Double> workerPartition(long seed) {
     var swarm = TimedSwarm.of("managers: 1, workers: 3", seed).service(8).settle();
-    swarm.world().faults().isolate(CUT, List.of("w1"), true, true);
+    swarm.world().injectors().links().isolate(CUT, List.of("w1"), true, true);
     var times = lost(swarm);
     swarm.settle();
-    swarm.world().faults().heal(Optional.of(CUT));
+    swarm.world().injectors().heal(Optional.of(CUT));
     times.putAll(
         swarm.watch(Map.of("heal_to_ready", () -> swarm.isState("w1", NodeStatus.State.READY))));
     return times;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import org.junit.jupiter.api.Test;
 
 /** Docker commands as people type them one after the other. */
@@ -124,7 +124,7 @@ class EverydayCommandsTest {
     assertTrue(create.startsWith("Usage:  docker service create [OPTIONS] IMAGE"), create);
     assertTrue(create.contains("\n  -e, --env NAME=VALUE "), create);
     assertTrue(create.contains("\n      --replicas N "), create);
-    Stage.Printed run =
+    WorldStage.Printed run =
         swarm.stage().docker("m1", "service create -d --name x busybox ls --help", 1_000_000_000L);
     assertFalse(run.stdout().contains("Usage"), run.stdout());
   }

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.world;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -46,7 +46,7 @@ final class EverydayFailuresTest {
   }
 
   private static SwarmRun holds(String text) throws ScenarioException {
-    SwarmRun result = SwarmRun.of(read(text), RunSettings.DEFAULT);
+    SwarmRun result = SwarmRun.of(read(text), RunOptions.DEFAULT);
     assertTrue(result.held(), result::toString);
     return result;
   }

@@ -3,9 +3,9 @@ package dev.swarmsim.simulator.world;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.FaultEnded;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
@@ -65,14 +65,14 @@ final class FaultExamplesTest {
   void exampleHasAnEffect(FaultKind<?> kind) throws ScenarioException {
     var effects = new TreeMap<String, String>();
     var observer =
-        new ClusterObserver() {
+        new Observer() {
           @Override
           public void faultEnded(FaultEnded fault) {
             effects.put(fault.id(), fault.effect());
           }
         };
 
-    SwarmRun result = run(kind, BUSY_SWARM, RunSettings.DEFAULT.watchedBy(observer));
+    SwarmRun result = run(kind, BUSY_SWARM, RunOptions.DEFAULT.watchedBy(observer));
 
     assertTrue(result.held(), result::toString);
     assertFalse(effects.getOrDefault("example", "").isEmpty(), kind.example());
@@ -81,12 +81,12 @@ final class FaultExamplesTest {
   @ParameterizedTest
   @MethodSource("recoveries")
   void recoveryExampleBringsAManagerBack(FaultKind<?> kind) throws ScenarioException {
-    SwarmRun result = run(kind, BROKEN_SWARM, RunSettings.DEFAULT);
+    SwarmRun result = run(kind, BROKEN_SWARM, RunOptions.DEFAULT);
 
     assertTrue(result.held(), result::toString);
   }
 
-  private static SwarmRun run(FaultKind<?> kind, String swarm, RunSettings options)
+  private static SwarmRun run(FaultKind<?> kind, String swarm, RunOptions options)
       throws ScenarioException {
     String text =
         "scenario: 1\nname: example\ncluster: {managers: 5, workers: 2}\n"

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.world;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.FaultEnded;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A run of a few steps, with the reported effects of its faults. */
-public final class FaultRun implements ClusterObserver {
+public final class FaultRun implements Observer {
   private final List<String> faults = new ArrayList<>();
   private final List<FaultEnded> ended = new ArrayList<>();
   private SwarmRun result;
@@ -45,7 +45,7 @@ public final class FaultRun implements ClusterObserver {
 
   private static FaultRun of(ScenarioSpec scenario) {
     var run = new FaultRun();
-    RunSettings options = RunSettings.DEFAULT.withWire(NetworkModel.Wire.DIRECT).watchedBy(run);
+    RunOptions options = RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).watchedBy(run);
     run.result = SwarmRun.of(scenario, options);
     return run;
   }

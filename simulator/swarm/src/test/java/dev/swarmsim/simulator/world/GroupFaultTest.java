@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.swarm.SwarmRun;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which nodes the faults of groups and directions hit, and how the swarm reacts. */
 final class GroupFaultTest {
   /** The targets of a run's faults, and the connectivity that resulted. */
-  private static final class Seen implements ClusterObserver {
+  private static final class Seen implements Observer {
     private final List<String> meant = new ArrayList<>();
     private final List<String> cut = new ArrayList<>();
     private SwarmRun result;
@@ -48,7 +48,7 @@ final class GroupFaultTest {
       seen.result =
           SwarmRun.of(
               SwarmRun.PARSER.read("groups.yaml", text + expect + "\n"),
-              RunSettings.DEFAULT.watchedBy(seen));
+              RunOptions.DEFAULT.watchedBy(seen));
       assertTrue(seen.result.held(), seen.result.toString());
       return seen;
     }

@@ -2,9 +2,9 @@ package dev.swarmsim.simulator.world;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.fault.Injectors;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.swarm.SwarmRun;
 import java.util.ArrayList;
@@ -17,10 +17,10 @@ final class HealLogTest {
   @Test
   void healingEverythingDoesNotContradictItself() throws ScenarioException {
     var lines = new ArrayList<String>();
-    SimStage stage =
+    WorldStage stage =
         SwarmRun.open(
             SwarmRun.PARSER.read("heal.yaml", "{scenario: 1, name: heal, cluster: {managers: 1}}"),
-            RunSettings.DEFAULT.loggedTo(line -> lines.add(line.text())));
+            RunOptions.DEFAULT.loggedTo(line -> lines.add(line.text())));
     Injectors faults = stage.view().faults();
     lines.clear();
 

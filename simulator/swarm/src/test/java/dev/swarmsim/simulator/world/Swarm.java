@@ -4,9 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.scheduler.model.PortConfig;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
@@ -23,9 +22,9 @@ public final class Swarm {
   private static final long SEEDS = 3;
   private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-  private final SimStage stage;
+  private final WorldStage stage;
 
-  private Swarm(SimStage stage) {
+  private Swarm(WorldStage stage) {
     this.stage = stage;
   }
 
@@ -46,8 +45,7 @@ public final class Swarm {
   public static Swarm of(String cluster, ScenarioFiles files) {
     ScenarioSpec scenario = read("steps: []\n", cluster).but().files(files).build();
     return new Swarm(
-        SwarmRun.open(
-            scenario, RunSettings.DEFAULT.withSeed(1).withWire(NetworkModel.Wire.DIRECT)));
+        SwarmRun.open(scenario, RunOptions.DEFAULT.withSeed(1).withWire(NetworkModel.Wire.DIRECT)));
   }
 
   /** Runs a scenario with several seeds; it must pass with each. */
@@ -56,7 +54,7 @@ public final class Swarm {
     for (long seed = 1; seed <= SEEDS; seed++) {
       SwarmRun result =
           SwarmRun.of(
-              scenario, RunSettings.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT));
+              scenario, RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT));
       assertEquals(List.of(), result.failures(), "seed " + seed);
     }
   }
@@ -70,20 +68,20 @@ public final class Swarm {
     }
   }
 
-  public SimStage stage() {
+  public WorldStage stage() {
     return stage;
   }
 
   /** Types a docker command that must succeed, and returns what it prints. */
   public String docker(String node, String line) {
-    Stage.Printed printed = stage.docker(node, line, TIMEOUT_NANOS);
+    WorldStage.Printed printed = stage.docker(node, line, TIMEOUT_NANOS);
     assertEquals(0, printed.exitCode(), printed::stderr);
     return printed.stdout();
   }
 
   /** Types a docker command that must fail with a text that contains this one. */
   public void rejects(String node, String line, String text) {
-    Stage.Printed printed = stage.docker(node, line, TIMEOUT_NANOS);
+    WorldStage.Printed printed = stage.docker(node, line, TIMEOUT_NANOS);
     assertEquals(1, printed.exitCode(), printed::stdout);
     assertTrue(printed.stderr().contains(text), printed::stderr);
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Faults on links that no message has used. */
 class UnusedLinksTest {
   private final SimWorld world =
-      SimWorld.create(
+      new SimWorld(
           new WorldPlan(
               1,
               ClusterLayout.of(NodeGroup.of(1), NodeGroup.of(3), NodeGroup.of(0)).nodes(),
@@ -39,10 +39,10 @@ class UnusedLinksTest {
   @Test
   void linkIsCutSinceTheFirstOfOverlappingFaults() {
     world.queue().advanceTo(10);
-    world.faults().isolate("first", List.of("w1"), true, true);
+    world.injectors().links().isolate("first", List.of("w1"), true, true);
     world.queue().advanceTo(20);
-    world.faults().isolate("second", List.of("w2"), false, true);
-    world.faults().heal(Optional.of("first"));
+    world.injectors().links().isolate("second", List.of("w2"), false, true);
+    world.injectors().heal(Optional.of("first"));
 
     assertEquals(Set.of(), network.targetsInUse("w2"));
     assertTrue(network.blocked("w2", "w1"));
@@ -56,7 +56,7 @@ class UnusedLinksTest {
     delay("one", 1);
     delay("ended", 10);
     delay("other", 100);
-    world.faults().heal(Optional.of("ended"));
+    world.injectors().heal(Optional.of("ended"));
 
     assertEquals(101, network.sampleDelayNanos("w1", "w2", new SplittableRandom(1)));
     assertEquals(0, network.sampleDelayNanos("w2", "w1", new SplittableRandom(1)));
@@ -64,6 +64,6 @@ class UnusedLinksTest {
 
   private void delay(String fault, long nanos) {
     var by = new Distribution.Fixed(nanos);
-    var _ = world.faults().links().delay(fault, List.of("w1"), List.of(), by, false, true);
+    var _ = world.injectors().links().delay(fault, List.of("w1"), List.of(), by, false, true);
   }
 }

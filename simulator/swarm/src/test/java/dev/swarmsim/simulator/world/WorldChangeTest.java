@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -17,8 +19,8 @@ class WorldChangeTest {
   @Test
   void changedMachinesAreNamedAndEarlierStatesStay() {
     WorldChange before = new SwarmView(world).machines();
-    world.faults().crash(List.of("w2", "m1"));
-    world.faults().pause(List.of("m5"));
+    world.injectors().power().crash(List.of("w2", "m1"), NodeFault.Losing.UNSYNCED);
+    world.injectors().processes().pause(List.of("m5"), Optional.empty());
 
     WorldChange after = new SwarmView(world).machines();
 
@@ -32,7 +34,7 @@ class WorldChangeTest {
 
   @Test
   void machinesBehaveAsASortedMap() {
-    world.faults().crash(List.of("w2"));
+    world.injectors().power().crash(List.of("w2"), NodeFault.Losing.UNSYNCED);
 
     WorldChange change = new SwarmView(world).machines();
 

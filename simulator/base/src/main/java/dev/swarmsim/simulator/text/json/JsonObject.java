@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.text.json;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Builds a JSON object with keys in insertion order. */
 public final class JsonObject {
@@ -28,11 +27,6 @@ public final class JsonObject {
           default -> false;
         };
     return empty ? this : put(key, value);
-  }
-
-  /** Adds a string map, sorted by key. */
-  public JsonObject putLabels(String key, Map<String, String> labels) {
-    return put(key, new TreeMap<>(labels));
   }
 
   /** Returns the fields. */

@@ -18,14 +18,6 @@ public interface DiagramCanvas {
   void pollSoon();
 
   /**
-   * Reports that visitors may take other paths now.
-   *
-   * @deprecated report the change to the {@code ChangeCounter}, which conditions read too
-   */
-  @Deprecated
-  void routesChanged();
-
-  /**
    * Records the response to a change that a client has requested.
    *
    * @param words what it has asked for, such as "create service"

@@ -1,9 +1,6 @@
 package dev.swarmsim.simulator.cluster.diagram;
 
 import com.google.protobuf.ByteString;
-import java.util.Collections;
-import java.util.List;
-import java.util.SortedMap;
 
 /**
  * Writes the rows about an orchestrator's objects, and answers the other writers' questions about
@@ -25,36 +22,6 @@ public interface ObjectDrawing {
   /** Names a new command in a member's log, which has not applied it yet. */
   default EntryName nameOf(String node, ByteString command) {
     return new EntryName("a change", false);
-  }
-
-  /**
-   * Returns the names of the nodes, in their natural order.
-   *
-   * @deprecated visitors enter at the nodes that the facts know
-   */
-  @Deprecated
-  default List<String> nodeNames() {
-    return List.of();
-  }
-
-  /**
-   * Returns the workload behind each TCP port that visitors can use.
-   *
-   * @deprecated implement {@code SimCluster.publishedPorts}, which also serves the metrics
-   */
-  @Deprecated
-  default SortedMap<Integer, String> publishedPorts() {
-    return Collections.emptySortedMap();
-  }
-
-  /**
-   * Returns whether a port is open only on the nodes that run its workload.
-   *
-   * @deprecated like {@link #publishedPorts}
-   */
-  @Deprecated
-  default boolean isHostMode(int port) {
-    return false;
   }
 
   /**

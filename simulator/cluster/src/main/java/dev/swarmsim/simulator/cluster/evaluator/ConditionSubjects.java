@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.cluster.evaluator;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.explain.Quantities;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Expression;
 import dev.swarmsim.simulator.scenario.expression.Fact;
@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * about something that never existed, such as a mistyped service, passes or fails without testing
  * anything.
  */
-public final class ConditionSubjects implements ClusterObserver {
+public final class ConditionSubjects implements Observer {
   /**
    * Precedes a name to ask {@link SimCluster#trackWorkloads} whether a command tried to create it.
    */

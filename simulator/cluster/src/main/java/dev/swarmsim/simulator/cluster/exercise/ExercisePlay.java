@@ -2,9 +2,9 @@ package dev.swarmsim.simulator.cluster.exercise;
 
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.cluster.evaluator.Scorecard;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
@@ -16,7 +16,7 @@ import java.util.Queue;
 
 /** A running exercise: its goals, its rules, and the lines that have been typed. */
 public final class ExercisePlay {
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Exercise exercise;
   private final StateGoals state;
   private final Scorecard goals;
@@ -28,7 +28,7 @@ public final class ExercisePlay {
   private int characters;
 
   /** Call it after all events of the exercise's start time. */
-  public ExercisePlay(SimStage stage, Exercise exercise) {
+  public ExercisePlay(WorldStage stage, Exercise exercise) {
     this.stage = stage;
     this.exercise = exercise;
     if (stage.scenario().goals().stream().anyMatch(Goal.Keeps.class::isInstance)) {

@@ -19,11 +19,7 @@ import java.util.stream.Stream;
  *     empty
  */
 public record FactReason(Kind kind, List<String> names, String quote) {
-  /**
-   * The table of reasons. Each clause is in Swarm's words, and has %s for the names. A {@code
-   * switch} needs a default. Version 0.4.0 did not say so, which is why the build allows no further
-   * case; see {@code api/README.md}.
-   */
+  /** The table of reasons. Each clause is in Swarm's words, and has %s for the names. */
   public enum Kind {
     // What stops a write, in the order in which a write meets it.
     MEMBERS_DOWN("the quorum is lost without %s"),

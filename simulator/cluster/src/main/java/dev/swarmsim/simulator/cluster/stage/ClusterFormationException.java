@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 public final class ClusterFormationException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 
-  ClusterFormationException(OrchestratorProfile orchestrator, String reason) {
+  public ClusterFormationException(OrchestratorProfile orchestrator, String reason) {
     super(message(orchestrator, reason));
   }
 

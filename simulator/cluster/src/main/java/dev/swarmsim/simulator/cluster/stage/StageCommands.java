@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.cluster.terminal.ClusterTerminal;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.machine.CommandClient;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
@@ -30,13 +30,13 @@ public final class StageCommands {
   /** Time after which a served cluster interrupts a typed command, as if by Ctrl-C. */
   public static final long TYPED_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final ScenarioFiles files;
 
   /** By program; looked up only. A client keeps its user's logins and written files. */
   private final Map<String, CommandClient> clients = new HashMap<>();
 
-  StageCommands(SimStage stage, ScenarioFiles files) {
+  public StageCommands(WorldStage stage, ScenarioFiles files) {
     this.stage = stage;
     this.files = files;
   }
@@ -78,14 +78,14 @@ public final class StageCommands {
    * @param timeoutNanos timeout in virtual nanoseconds
    * @return its output; on timeout, exit code 124 and an error message
    */
-  public Stage.Printed run(String program, String node, String line, long timeoutNanos) {
+  public WorldStage.Printed run(String program, String node, String line, long timeoutNanos) {
     stage.runFor(STARTS_NANOS);
     CommandClient.Running command = client(program).start(stage.nodeName(node), line);
     if (stage.await(command.result(), timeoutNanos)) {
       return printed(command.result().join());
     }
     command.interrupt().run();
-    return new Stage.Printed(
+    return new WorldStage.Printed(
         TIMED_OUT,
         "",
         "%s %s: timed out after %s s of virtual time\n"
@@ -97,7 +97,7 @@ public final class StageCommands {
    *
    * @param timeoutNanos virtual time after which it is interrupted with Ctrl-C
    */
-  public CompletableFuture<Stage.Printed> type(
+  public CompletableFuture<WorldStage.Printed> type(
       String program, String node, String line, long timeoutNanos) {
     Consumer<CommandClient.Result> observers =
         stage.cluster().setup().events().commandBegan(program, stage.nodeName(node), line);
@@ -142,8 +142,8 @@ public final class StageCommands {
   }
 
   /** Returns the result of a command as a stage reports it. */
-  public static Stage.Printed printed(CommandClient.Result result) {
-    return new Stage.Printed(result.exitCode(), result.stdout(), result.stderr());
+  public static WorldStage.Printed printed(CommandClient.Result result) {
+    return new WorldStage.Printed(result.exitCode(), result.stdout(), result.stderr());
   }
 
   /** Returns what steps act on if their commands use these clients. */

@@ -12,9 +12,7 @@ public final class Violations {
   private final List<CheckFailure> pending = new ArrayList<>();
   private Optional<Consumer<CheckFailure>> listener = Optional.empty();
 
-  Violations() {}
-
-  void add(CheckFailure violation) {
+  public void add(CheckFailure violation) {
     pending.add(violation);
   }
 
@@ -23,7 +21,7 @@ public final class Violations {
    *
    * @throws BrokenInvariantException if there is a violation and no listener
    */
-  void report() {
+  public void report() {
     if (pending.isEmpty()) {
       return;
     }

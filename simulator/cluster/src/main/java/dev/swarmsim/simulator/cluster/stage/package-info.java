@@ -1,6 +1,5 @@
 /**
- * The stage that drives a cluster of any orchestrator: its time, its commands and the violations of
- * its checks. Start at {@code SimStage}. It decides no verdict; the runner does.
+ * The parts of {@code WorldStage}: its commands, and the violations of its checks.
  *
  * <p>Internal: not a supported API.
  */

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.cluster.steps;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.cluster.UntestedCheck.Gap;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
@@ -8,12 +7,12 @@ import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.CheckResult.Outcome;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ import java.util.function.LongSupplier;
  * Starts and ends the claims of a scenario at their times, and enters their results in the ledger.
  * A claim that has held is then untested if its run lacked its subject, its step or its span.
  */
-public final class ExpectationWatch implements ClusterObserver {
+public final class ExpectationWatch implements Observer {
   private final SimCluster cluster;
   private final Ledger ledger;
   private final ScenarioSpec scenario;
@@ -63,13 +62,13 @@ public final class ExpectationWatch implements ClusterObserver {
     this.subjects =
         ConditionSubjects.of(
             cluster, scenario.expect().claims().stream().map(Claim::that).toList());
-    scenario.statedClaims().forEach(stated -> all.add(new Watched(stated)));
+    scenario.expect().claims().forEach(stated -> all.add(new Watched(stated)));
     for (Watched one : all) {
       if (one.stated.fromStep().isEmpty()) {
-        one.schedule(one.stated.claim().fromNanos());
+        one.schedule(one.stated.fromNanos());
       }
     }
-    if (!scenario.provisos().claims().isEmpty()) {
+    if (all.stream().anyMatch(one -> one.stated.fromStep().or(one.stated::toStep).isPresent())) {
       cluster.setup().events().add(this);
     }
   }
@@ -131,7 +130,7 @@ public final class ExpectationWatch implements ClusterObserver {
   }
 
   private final class Watched {
-    private final StatedClaim stated;
+    private final Claim stated;
     private final int number;
 
     /** With the times of this run; empty until its start is known. */
@@ -145,9 +144,9 @@ public final class ExpectationWatch implements ClusterObserver {
     private boolean reachedItsStep;
     private boolean warned;
 
-    Watched(StatedClaim stated) {
+    Watched(Claim stated) {
       this.stated = stated;
-      this.number = ledger.enter(stated.title(), stated.claim().line(), stated.claim().that());
+      this.number = ledger.enter(stated.title(), stated.line(), stated.that());
     }
 
     void schedule(long fromNanos) {
@@ -192,19 +191,19 @@ public final class ExpectationWatch implements ClusterObserver {
       ledger.decide(number, result.outcome(), result.timeNanos().orElseThrow(), result.detail());
       premature =
           subjects
-              .stillToCome(stated.claim().that())
+              .stillToCome(stated.that())
               .map(subject ->
                   "%s did not exist yet at %s, when this was decided; %s"
                       .formatted(
                           subject,
                           VirtualTimes.clock(nowNanos()),
-                          stated.claim().form() == Claim.Form.EVENTUALLY
+                          stated.form() == Claim.Form.EVENTUALLY
                               ? "use settles, or a later start"
                               : "check it later"));
     }
 
     Optional<String> missingSubject() {
-      return subjects.missingIn(stated.claim().that()).or(() -> premature);
+      return subjects.missingIn(stated.that()).or(() -> premature);
     }
 
     private void endIfOver() {
@@ -265,7 +264,7 @@ public final class ExpectationWatch implements ClusterObserver {
               Gap.OCCASION,
               "it depends on the step \"%s\", which did not happen: %s"
                   .formatted(step.id().get(), whyNot.get()),
-              stated.mayBeUntested() || scenario.provisos().mayBeUntested(step));
+              stated.mayBeUntested() || step.mayBeUntested());
           return;
         }
       }
@@ -275,7 +274,7 @@ public final class ExpectationWatch implements ClusterObserver {
       boolean lastedUntilTheEnd =
           !open
               && timed.orElseThrow().toNanos() > nowNanos()
-              && stated.claim().hasSpan()
+              && stated.hasSpan()
               && !reachedItsStep;
       if (open) {
         untested(
@@ -308,8 +307,7 @@ public final class ExpectationWatch implements ClusterObserver {
         }
       }
       if (!missed.isEmpty()) {
-        boolean allowed =
-            stated.mayBeUntested() || missed.stream().allMatch(scenario.provisos()::mayBeUntested);
+        boolean allowed = stated.mayBeUntested() || missed.stream().allMatch(Step::mayBeUntested);
         ledger.untested(number, nowNanos(), Gap.OCCASION, why, allowed);
       }
       return !missed.isEmpty();
@@ -323,9 +321,7 @@ public final class ExpectationWatch implements ClusterObserver {
         return step.id().equals(stated.fromStep())
             || (step.id().equals(stated.toStep()) && !reachedItsStep);
       }
-      return stated.fromStep().isEmpty()
-          && step.line() > 0
-          && step.atNanos() == stated.claim().fromNanos();
+      return stated.fromStep().isEmpty() && step.line() > 0 && step.atNanos() == stated.fromNanos();
     }
 
     private void untested(Gap gap, String why) {

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.cluster.steps;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import java.util.ArrayList;
@@ -13,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Runs scenario steps on a {@link Stage}. */
+/** Runs scenario steps on a stage. */
 public final class StageSteps {
   private static final String FAILED = " failed: ";
 

@@ -15,7 +15,6 @@ import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.Trigger;
@@ -42,7 +41,6 @@ public final class StepRunner {
   private final List<Runnable> waiting = new ArrayList<>();
   private final List<StepVerdict> verdicts = new ArrayList<>();
   private final Map<String, StepVerdict> byId = new HashMap<>();
-  private Provisos provisos = Provisos.NONE;
   private long lastNanos;
   private Consumer<Injection> injections = injection -> {};
   private Optional<Consumer<Action.Skip>> skips = Optional.empty();
@@ -72,11 +70,6 @@ public final class StepRunner {
    */
   public void takeTurns() {
     takesTurns = true;
-  }
-
-  /** Sets which of the steps to come may go untested. */
-  public void apply(Provisos given) {
-    provisos = given;
   }
 
   /** Returns when the last step ends, as far as that is known. */
@@ -124,7 +117,7 @@ public final class StepRunner {
               infrastructure,
               ledger,
               step.doing(words().spelled(step.action())),
-              provisos.mayBeUntested(step),
+              step.mayBeUntested(),
               problem -> problems.accept(step, problem));
       verdicts.add(verdict);
       byId.put(fault, verdict);

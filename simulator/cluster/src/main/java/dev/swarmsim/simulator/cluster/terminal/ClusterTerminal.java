@@ -16,7 +16,7 @@ import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -301,7 +301,7 @@ public final class ClusterTerminal implements ShellClient {
     Step step;
     try {
       step =
-          ScenarioParser.ofSyntax(cluster.orchestrator())
+          ScenarioReader.ofSyntax(cluster.orchestrator())
               .step(
                   cluster.setup().scenario().cluster(),
                   yaml,

@@ -45,7 +45,7 @@ final class HostPaths {
   static boolean exists(HostSetup host, String path) {
     String source = normalized(path);
     return EMPTY.contains(source)
-        || Stream.concat(SYSTEM.stream(), host.absolutePaths().stream())
+        || Stream.concat(SYSTEM.stream(), host.paths().stream())
             .map(HostPaths::normalized)
             .anyMatch(present -> source.startsWith(present) || present.startsWith(source));
   }

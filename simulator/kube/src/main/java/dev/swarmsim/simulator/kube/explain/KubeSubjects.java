@@ -53,7 +53,7 @@ record KubeSubjects(KubeSoftware cluster) {
    */
   Optional<Tree> find(String subject, Consumer<String> warnings) {
     if (subject.matches("/[^/]+")) {
-      // An empty prefix matches everything, and released scenarios may have one.
+      // An empty prefix matches everything, and stored scenarios may have one.
       return find(subject.substring(1), warnings);
     } else if (subject.contains("/") && !subject.matches("[^/]+(/[^/]+){1,2}")) {
       throw malformed(subject);

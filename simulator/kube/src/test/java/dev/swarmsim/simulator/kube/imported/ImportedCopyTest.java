@@ -14,14 +14,13 @@ import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.KubeRun;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
 import dev.swarmsim.simulator.kube.plane.PlaneListener;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ContainerFault;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.Step;
@@ -47,24 +46,24 @@ class ImportedCopyTest {
           .edit("Pod", "unready.*", pod -> pod.with("spec.nodeName", "w3"));
 
   private final Map<String, String> files = new TreeMap<>();
-  private SimStage stage;
+  private WorldStage stage;
 
   private void start(ClusterFile file, long seed) {
-    stage = KubeRun.open(file.spec("copy"), RunSettings.DEFAULT.withSeed(seed));
+    stage = KubeRun.open(file.spec("copy"), RunOptions.DEFAULT.withSeed(seed));
   }
 
   private void start(SavedCluster saved) {
     start(saved.imported(), 1);
   }
 
-  private Stage.Printed type(String line) {
+  private WorldStage.Printed type(String line) {
     return stage
         .commands(new ScenarioFiles(new TreeMap<>(files), Optional.empty()))
         .run("kubectl", "cp1", line, 3 * Times.MINUTE);
   }
 
   private String kubectl(String line) {
-    Stage.Printed printed = type(line);
+    WorldStage.Printed printed = type(line);
     assertEquals(0, printed.exitCode(), printed.stderr());
     return printed.stdout();
   }

@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.kube.kubeadm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.kube.KubeRun;
 import dev.swarmsim.simulator.kube.kubeadm.LabRecording.Command;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ class KubeadmLabTest {
     String scenario =
         "{scenario: 1, name: lab, seed: %d, cluster: {orchestrator: kubernetes, static-pods: true, control-planes: %d, workers: %d, spare: 2}}"
             .formatted(SEED, controlPlanes, controlPlanes / 3);
-    SimStage stage = KubeRun.open(KubeRun.PARSER.read("lab", scenario), RunSettings.DEFAULT);
+    WorldStage stage = KubeRun.open(KubeRun.PARSER.read("lab", scenario), RunOptions.DEFAULT);
     stage.violations().throwing();
     stage.runTo(stage.nowNanos() + 20 * LabReplay.SECOND);
     var replay = new LabReplay(stage);

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.kube.kubeadm;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.kube.kubeadm.LabRecording.Command;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,12 +16,12 @@ final class LabReplay {
   private static final long MAX_SECONDS = 1200;
   private static final Pattern OLD_CONTAINER = Pattern.compile("grep -v \\p{XDigit}{13}$");
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private String oldEtcd = "";
   private String key = "";
   private String join = "";
 
-  LabReplay(SimStage stage) {
+  LabReplay(WorldStage stage) {
     this.stage = stage;
   }
 

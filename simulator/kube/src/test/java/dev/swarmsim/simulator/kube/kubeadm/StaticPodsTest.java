@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.kube.KubeRun;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,13 +34,13 @@ class StaticPodsTest {
       sleep 10
       """;
 
-  private SimStage stage;
+  private WorldStage stage;
 
   private void form(int controlPlanes) throws ScenarioException {
     String scenario =
         "{scenario: 1, name: s, seed: %d, cluster: {orchestrator: kubernetes, static-pods: true, control-planes: %d, workers: 1, spare: 1}}"
             .formatted(SEED, controlPlanes);
-    stage = KubeRun.open(KubeRun.PARSER.read("s", scenario), RunSettings.DEFAULT);
+    stage = KubeRun.open(KubeRun.PARSER.read("s", scenario), RunOptions.DEFAULT);
     stage.violations().throwing();
     out(NAMES);
   }

@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.lesson.experiment;
 
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.Message;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
@@ -34,10 +34,10 @@ public record CommitTimeExperiment(List<Integer> managers, int trials) implement
 
   private ExperimentResult.Series series(int count, ScenarioSpec scenario, long seed) {
     var cluster = ClusterLayout.of(NodeGroup.of(count), NodeGroup.of(0), NodeGroup.of(0));
-    SimStage stage =
+    WorldStage stage =
         Orchestrators.open(
             scenario.but().cluster(cluster).build(),
-            RunSettings.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT),
+            RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT),
             0);
     // The writes that follow the forming of the swarm must not count.
     stage.runFor(ExperimentResult.LIMIT_NANOS);
@@ -55,7 +55,7 @@ public record CommitTimeExperiment(List<Integer> managers, int trials) implement
   }
 
   /** Times the latest proposal, and counts the messages that replicate the log. */
-  private static final class CommitTimer implements ClusterObserver {
+  private static final class CommitTimer implements Observer {
     private long index = Long.MAX_VALUE;
     private long appendedNanos;
     private long tookNanos;

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.lesson.experiment;
 
-import dev.swarmsim.simulator.scenario.Scenario;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 
 /** A measurement whose result depends only on its parameters, the scenario and the seed. */
@@ -11,9 +10,4 @@ public sealed interface Experiment permits ElectionTimeoutExperiment, CommitTime
    * @param scenario the lesson's swarm
    */
   ExperimentResult run(ScenarioSpec scenario, long seed);
-
-  /** Like {@link #run(ScenarioSpec, long)}. */
-  default ExperimentResult run(Scenario scenario, long seed) {
-    return run(scenario.toSpec(), seed);
-  }
 }

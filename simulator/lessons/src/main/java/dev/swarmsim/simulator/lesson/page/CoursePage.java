@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.lesson.page;
 
 import dev.swarmsim.simulator.lesson.Course;
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
 import dev.swarmsim.simulator.report.Html;
 import dev.swarmsim.simulator.report.WebFiles;
@@ -23,7 +23,7 @@ public final class CoursePage {
    * @param lessons all lessons of the site
    * @param showcase plays the lesson whose recording runs beside the heading
    */
-  public static String html(List<LessonScript> lessons, LessonRehearsal showcase) {
+  public static String html(List<Lesson> lessons, LessonRehearsal showcase) {
     return html(SiteContents.of(lessons), showcase);
   }
 
@@ -47,7 +47,7 @@ public final class CoursePage {
   /**
    * Returns the chapters that contain any of these lessons, as {@code course/map.js} reads them.
    */
-  public static List<Map<String, Object>> chapters(List<LessonScript> lessons) {
+  public static List<Map<String, Object>> chapters(List<Lesson> lessons) {
     return chapters(SiteContents.of(lessons));
   }
 
@@ -97,7 +97,7 @@ public final class CoursePage {
   }
 
   /** Describes a lesson. Its number is 0 if it has none. */
-  public static Map<String, Object> entry(LessonScript lesson) {
+  public static Map<String, Object> entry(Lesson lesson) {
     return new JsonObject()
         .put("name", lesson.name())
         .put("title", lesson.title())

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.lesson.page;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ record FreeCluster(
     commands.forEach(command -> requests.add(List.of(client + "?on=" + machine, command)));
     JsonObject preview =
         Previews.picture(
-            Orchestrators.parser().read("main", scenario()),
+            ScenarioRunner.reader().read("main", scenario()),
             TimeUnit.SECONDS.toNanos(startSeconds));
     return new JsonObject()
         .put("fragment", fragment)

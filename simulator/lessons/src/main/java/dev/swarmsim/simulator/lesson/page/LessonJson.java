@@ -1,10 +1,9 @@
 package dev.swarmsim.simulator.lesson.page;
 
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonAction;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.Pointer;
-import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.lesson.experiment.CommitTimeExperiment;
 import dev.swarmsim.simulator.lesson.experiment.ElectionTimeoutExperiment;
 import dev.swarmsim.simulator.lesson.experiment.Experiment;
@@ -43,8 +42,8 @@ public final class LessonJson {
   }
 
   private JsonObject state() {
-    LessonScript lesson = play.lesson();
-    ScriptStep step = play.step();
+    Lesson lesson = play.lesson();
+    LessonStep step = play.step();
     var json =
         new JsonObject()
             .put("name", lesson.name())
@@ -56,10 +55,10 @@ public final class LessonJson {
             .put("say", LessonRemark.joined(play.texts().say()))
             .put("beats", remarks(play.texts().say()))
             .put("files", play.files().stream().map(file -> evidence(file).build()).toList())
-            .put("choices", step.choices().stream().map(ScriptStep.Choice::text).toList())
+            .put("choices", step.choices().stream().map(LessonStep.Choice::text).toList())
             .put("chosen", play.chosen().orElse(-1))
             .put("ask", play.texts().ask())
-            .put("options", step.options().stream().map(ScriptStep.Option::text).toList())
+            .put("options", step.options().stream().map(LessonStep.Option::text).toList())
             .put("guessed", play.guessed().orElse(-1))
             .put("entries", step.then().contains(LessonAction.Show.MESSAGES))
             .put("activity", play.activity())

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.lesson.page;
 
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.play.LessonPlay;
 import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
 import dev.swarmsim.simulator.report.DiagramLayer;
@@ -31,13 +31,13 @@ public final class LessonPage {
    *
    * @param course all lessons of the site
    */
-  public static String html(LessonRehearsal rehearsal, List<LessonScript> course) {
+  public static String html(LessonRehearsal rehearsal, List<Lesson> course) {
     return html(rehearsal, SiteContents.of(course));
   }
 
   /** Returns the page of a lesson on a site that may have the files of {@link LiveSite}. */
   public static String html(LessonRehearsal rehearsal, SiteContents site) {
-    LessonScript lesson = rehearsal.lesson();
+    Lesson lesson = rehearsal.lesson();
     boolean drawsRaft = lesson.steps().stream().anyMatch(step -> step.draws(DiagramLayer.RAFT));
     JsonObject data = recorded(rehearsal, drawsRaft).put("course", CoursePage.chapters(site));
     if (site.live()) {

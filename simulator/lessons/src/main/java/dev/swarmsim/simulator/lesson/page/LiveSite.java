@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.lesson.page;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.WebFiles;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
@@ -112,7 +112,7 @@ public final class LiveSite {
     texts.put("k8s-website", FreeCluster.KUBERNETES.scenario());
     site.exercises().forEach(own -> texts.remove(own.name()));
     for (Map.Entry<String, String> text : texts.entrySet()) {
-      ScenarioSpec read = Orchestrators.parser().read(text.getKey(), text.getValue());
+      ScenarioSpec read = ScenarioRunner.reader().read(text.getKey(), text.getValue());
       if (read.exercise().isEmpty()) {
         listed.add(scenario(text.getKey(), text.getValue(), read.orchestrator().title()).build());
       }

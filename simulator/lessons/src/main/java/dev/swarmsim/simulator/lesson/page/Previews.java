@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.lesson.page;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Goal;
@@ -22,7 +22,7 @@ final class Previews {
 
   /** Returns a cluster's picture at a time, as {@code site/preview.js} reads it. */
   static JsonObject picture(ScenarioSpec scenario, long atNanos) {
-    SimStage stage = open(scenario);
+    WorldStage stage = open(scenario);
     var recorder = new DiagramRecorder(0);
     stage.watchedBy(recorder);
     runTo(stage, atNanos);
@@ -46,7 +46,7 @@ final class Previews {
 
   /** Returns the terminal after a first look at an exercise's nodes, for the front page. */
   static Map<String, Object> terminal(ScenarioSpec scenario) {
-    SimStage stage = open(scenario);
+    WorldStage stage = open(scenario);
     runTo(stage, scenario.exercise().orElseThrow().startNanos());
     String machine =
         stage.names().stream().filter(stage::runs).findFirst().orElse(stage.names().getFirst());
@@ -64,12 +64,11 @@ final class Previews {
         .build();
   }
 
-  private static SimStage open(ScenarioSpec file) {
-    return Orchestrators.open(
-        ScenarioGenerator.concrete(file, file.seed()), RunSettings.DEFAULT, 0);
+  private static WorldStage open(ScenarioSpec file) {
+    return Orchestrators.open(ScenarioGenerator.concrete(file, file.seed()), RunOptions.DEFAULT, 0);
   }
 
-  private static void runTo(SimStage stage, long nanos) {
+  private static void runTo(WorldStage stage, long nanos) {
     stage.scheduleScenario();
     stage.runTo(Math.max(stage.nowNanos(), nanos));
   }

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.lesson.page;
 
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 
@@ -12,14 +12,14 @@ import java.util.List;
  * @param manual whether it has the directory {@code manual}
  */
 public record SiteContents(
-    List<LessonScript> lessons, List<ScenarioSpec> exercises, boolean live, boolean manual) {
+    List<Lesson> lessons, List<ScenarioSpec> exercises, boolean live, boolean manual) {
   public SiteContents {
     lessons = List.copyOf(lessons);
     exercises = List.copyOf(exercises);
   }
 
   /** Returns a site that has only the recordings of these lessons. */
-  public static SiteContents of(List<LessonScript> lessons) {
+  public static SiteContents of(List<Lesson> lessons) {
     return new SiteContents(lessons, List.of(), false, false);
   }
 }

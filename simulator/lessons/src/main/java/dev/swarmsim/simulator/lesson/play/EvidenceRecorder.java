@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.explain.ElectionRecorder;
 import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Observes a stage and turns what happened into {@link Evidence}. */
-final class EvidenceRecorder implements ClusterObserver {
+final class EvidenceRecorder implements Observer {
   /** Progress lines, which docker overwrites on a terminal. */
   private static final Pattern PROGRESS =
       Pattern.compile("(overall progress|verify|rollback|[0-9a-f]{12}):.*");
@@ -27,7 +27,7 @@ final class EvidenceRecorder implements ClusterObserver {
   /** The first line of an election in an explanation, which starts with its time. */
   private static final Pattern ELECTION = Pattern.compile(" *[0-9].*");
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final ReplicationLog messages = new ReplicationLog();
   private final RecentLines log = new RecentLines();
   private final RecentLines output = new RecentLines();
@@ -35,11 +35,11 @@ final class EvidenceRecorder implements ClusterObserver {
   private Optional<CommandEnd> ended = Optional.empty();
   private int electionsSeen;
 
-  private EvidenceRecorder(SimStage stage) {
+  private EvidenceRecorder(WorldStage stage) {
     this.stage = stage;
   }
 
-  static EvidenceRecorder attachedTo(SimStage stage) {
+  static EvidenceRecorder attachedTo(WorldStage stage) {
     var recorder = new EvidenceRecorder(stage);
     stage.watchedBy(recorder);
     stage.watchedBy(recorder.messages);

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.lesson.ScriptStep;
+import dev.swarmsim.simulator.lesson.LessonStep;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * the learner can go back. It only observes the world.
  */
 final class LearnerInput {
-  private final SimStage stage;
+  private final WorldStage stage;
   private final LongSupplier inputs;
   private final MistakeLog mistakes;
   private final List<Rewind> stepStarts = new ArrayList<>();
@@ -27,7 +27,7 @@ final class LearnerInput {
    *
    * @param inputs counts the moves and actions that have entered the world, with the current one
    */
-  LearnerInput(SimStage stage, LongSupplier inputs) {
+  LearnerInput(WorldStage stage, LongSupplier inputs) {
     this.stage = stage;
     this.inputs = inputs;
     this.mistakes = new MistakeLog(stage);
@@ -35,7 +35,7 @@ final class LearnerInput {
     stage.watchedBy(mistakes);
   }
 
-  void stepBegan(ScriptStep step) {
+  void stepBegan(LessonStep step) {
     stepStarts.add(new Rewind(inputs.getAsLong(), stage.nowNanos()));
     judge = new TaskJudge(stage, step.task());
   }

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.lesson.play;
 
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.cluster.steps.StepSequence;
 import dev.swarmsim.simulator.cluster.terminal.ClusterTerminal;
@@ -10,6 +9,7 @@ import dev.swarmsim.simulator.lesson.experiment.Experiment;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentResult;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.Step;
@@ -35,7 +35,7 @@ final class LessonActionRunner {
 
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final ScenarioFiles files;
   private final LessonStages stages;
   private final Side main;
@@ -50,7 +50,7 @@ final class LessonActionRunner {
   /** What runs steps on one stage, and records their evidence. */
   private record Side(
       boolean beside, StageCommands commands, StepSequence steps, EvidenceRecorder recorder) {
-    static Side of(boolean beside, SimStage stage, ScenarioFiles files) {
+    static Side of(boolean beside, WorldStage stage, ScenarioFiles files) {
       StageCommands commands = stage.commands(files);
       return new Side(
           beside,
@@ -219,7 +219,10 @@ final class LessonActionRunner {
    * @param retryUntilNanos the virtual time until which a failure leads to another try
    */
   private void step(Step written, long retryUntilNanos, Runnable done) {
-    boolean beside = swarm.isPresent() && written.action() instanceof Action.Docker;
+    boolean beside =
+        swarm.isPresent()
+            && written.action() instanceof Action.Command command
+            && command.isDocker();
     Step step = beside ? stages.of(true).renamed(written) : written;
     Side side = beside ? swarm.get() : main;
     StepSequence steps = side.steps();

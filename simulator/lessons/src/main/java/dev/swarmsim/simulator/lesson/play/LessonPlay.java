@@ -2,17 +2,16 @@ package dev.swarmsim.simulator.lesson.play;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonAction;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.LessonText;
 import dev.swarmsim.simulator.lesson.Pointer;
-import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.lesson.Stop;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
@@ -59,8 +58,8 @@ public final class LessonPlay {
     }
   }
 
-  private final LessonScript lesson;
-  private final SimStage stage;
+  private final Lesson lesson;
+  private final WorldStage stage;
   private final LessonStages stages;
   private final LessonActionRunner actions;
   private final Narrator narrator;
@@ -84,7 +83,7 @@ public final class LessonPlay {
    * @param stage a cluster made from the lesson's scenario
    * @param seed the first seed of experiments
    */
-  public LessonPlay(LessonScript lesson, SimStage stage, long seed, ExperimentCache cache) {
+  public LessonPlay(Lesson lesson, WorldStage stage, long seed, ExperimentCache cache) {
     this(lesson, stage, seed, cache, () -> 0);
   }
 
@@ -94,7 +93,7 @@ public final class LessonPlay {
    * @param inputs counts the moves and actions that have entered the world, with the current one
    */
   public LessonPlay(
-      LessonScript lesson, SimStage stage, long seed, ExperimentCache cache, LongSupplier inputs) {
+      Lesson lesson, WorldStage stage, long seed, ExperimentCache cache, LongSupplier inputs) {
     this.lesson = lesson;
     this.stage = stage;
     this.stages = new LessonStages(lesson, stage, seed);
@@ -119,7 +118,7 @@ public final class LessonPlay {
    * problems of their step, unless the lesson has chosen an unsafe quorum rule to show them.
    */
   public static LessonPlay alone(
-      LessonScript lesson, SimStage stage, long seed, ExperimentCache cache) {
+      Lesson lesson, WorldStage stage, long seed, ExperimentCache cache) {
     return new LessonPlay(lesson, stage, seed, cache).runSetupAlone();
   }
 
@@ -297,14 +296,14 @@ public final class LessonPlay {
   private void runChoice() {
     phase = Phase.RUNNING;
     actedNanos = stage.nowNanos();
-    Optional<ScriptStep.Choice> choice =
+    Optional<LessonStep.Choice> choice =
         chosen.stream().mapToObj(step().choices()::get).findFirst();
     stops.watch(
         Stream.concat(choice.stream().flatMap(one -> one.stops().stream()), step().stops().stream())
             .toList());
     grader.watch(step());
     actions.run(
-        choice.map(ScriptStep.Choice::actions).orElse(List.of()),
+        choice.map(LessonStep.Choice::actions).orElse(List.of()),
         step().task().isPresent() ? this::awaitGoal : this::showConsequences);
   }
 
@@ -361,7 +360,7 @@ public final class LessonPlay {
   }
 
   /** Returns the lesson that is played. */
-  public LessonScript lesson() {
+  public Lesson lesson() {
     return lesson;
   }
 
@@ -371,7 +370,7 @@ public final class LessonPlay {
   }
 
   /** Returns the cluster that it is played on. */
-  public SimStage stage() {
+  public WorldStage stage() {
     return stage;
   }
 
@@ -386,7 +385,7 @@ public final class LessonPlay {
   }
 
   /** Returns the current step; during the setup, the first. */
-  public ScriptStep step() {
+  public LessonStep step() {
     return lesson.steps().get(Math.max(0, stepNumber - 1));
   }
 

@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.lesson.LessonScript;
-import dev.swarmsim.simulator.lesson.ScriptStep;
+import dev.swarmsim.simulator.lesson.Lesson;
+import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class LessonRehearsal {
   /** Observes the play of one combination. */
   public interface Listener {
     /** Called when the swarm has formed, before the setup. */
-    default void opened(SimStage stage) {}
+    default void opened(WorldStage stage) {}
 
     /** Called when a step waits for its first move, or runs by itself. */
     default void entered(LessonPlay play, DiagramRecorder drawing) {}
@@ -42,13 +42,13 @@ public final class LessonRehearsal {
     default void decided(LessonPlay play, DiagramRecorder drawing) {}
   }
 
-  private final LessonScript lesson;
+  private final Lesson lesson;
   private final long seed;
   private final BooleanSupplier interrupted;
   private final ExperimentCache cache = new ExperimentCache();
 
   /** The options that have come true in any play. */
-  private final Set<ScriptStep.Option> cameTrue = new HashSet<>();
+  private final Set<LessonStep.Option> cameTrue = new HashSet<>();
 
   private final Set<String> warnings = new TreeSet<>();
 
@@ -56,21 +56,21 @@ public final class LessonRehearsal {
    * @param interrupted polled before each step; true ends the work with a {@link
    *     CancellationException}
    */
-  public LessonRehearsal(LessonScript lesson, long seed, BooleanSupplier interrupted) {
+  public LessonRehearsal(Lesson lesson, long seed, BooleanSupplier interrupted) {
     this.interrupted = interrupted;
     this.lesson = lesson;
     this.seed = seed;
   }
 
   /** Returns the lesson that is played. */
-  public LessonScript lesson() {
+  public Lesson lesson() {
     return lesson;
   }
 
   /** Returns all combinations: for each step the index of its choice, or 0 if it has none. */
   public List<List<Integer>> paths() {
     List<List<Integer>> paths = List.of(List.of());
-    for (ScriptStep step : lesson.steps()) {
+    for (LessonStep step : lesson.steps()) {
       paths =
           paths.stream()
               .flatMap(path ->
@@ -93,10 +93,10 @@ public final class LessonRehearsal {
     var listener =
         new Listener() {
           @Override
-          public void opened(SimStage stage) {
+          public void opened(WorldStage stage) {
             stage.watchedBy(services);
             stage.watchedBy(
-                new ClusterObserver() {
+                new Observer() {
                   @Override
                   public void logged(RunLogLine line) {
                     if (line.text().startsWith(WorkloadName.AMBIGUOUS)) {
@@ -112,7 +112,7 @@ public final class LessonRehearsal {
             .forEach(problem -> problems.putIfAbsent(problem.line(), problem));
       }
     }
-    for (ScriptStep step : lesson.steps()) {
+    for (LessonStep step : lesson.steps()) {
       step.conditions()
           .flatMap(that -> services.missingIn(that).map(why -> that.text() + ": " + why).stream())
           .forEach(missing ->
@@ -145,7 +145,7 @@ public final class LessonRehearsal {
    * @param readingNanos the virtual time that passes after each result
    */
   public List<LessonProblem> play(List<Integer> path, long readingNanos, Listener listener) {
-    SimStage stage = Orchestrators.open(lesson.scenario(), RunSettings.DEFAULT.withSeed(seed), 0);
+    WorldStage stage = Orchestrators.open(lesson.scenario(), RunOptions.DEFAULT.withSeed(seed), 0);
     listener.opened(stage);
     var drawing = new DiagramRecorder(0);
     stage.watchedBy(drawing);

@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
-import dev.swarmsim.simulator.lesson.LessonScript;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.NodeFault;
@@ -21,11 +21,11 @@ import java.util.Optional;
  * process, and the lesson's docker commands.
  */
 public final class LessonStages {
-  private final SimStage main;
-  private final Optional<SimStage> swarm;
+  private final WorldStage main;
+  private final Optional<WorldStage> swarm;
   private final Optional<DiagramRecorder> swarmDrawing;
 
-  LessonStages(LessonScript lesson, SimStage main, long seed) {
+  LessonStages(Lesson lesson, WorldStage main, long seed) {
     this.main = main;
     this.swarm =
         Optional.of(lesson.scenario())
@@ -33,14 +33,14 @@ public final class LessonStages {
             .map(scenario ->
                 Orchestrators.open(
                     scenario.runBy(OrchestratorProfile.SWARM),
-                    RunSettings.DEFAULT.withSeed(seed),
+                    RunOptions.DEFAULT.withSeed(seed),
                     main.beganNanos()));
     this.swarmDrawing = swarm.map(stage -> new DiagramRecorder(main.beganNanos()));
     swarm.ifPresent(stage -> {
       stage.watchedBy(swarmDrawing.orElseThrow());
       main.afterEachEvent(this::catchUp);
       main.watchedBy(
-          new ClusterObserver() {
+          new Observer() {
             @Override
             public void faultBegan(FaultBegan began) {
               repeat(began, stage);
@@ -56,7 +56,7 @@ public final class LessonStages {
         .ifPresent(stage -> stage.runTo(main.nowNanos()));
   }
 
-  private void repeat(FaultBegan began, SimStage stage) {
+  private void repeat(FaultBegan began, WorldStage stage) {
     Action action = began.action();
     if (action instanceof Fault
         && !(action instanceof NodeFault.WithProcess fault && fault.only().isPresent())) {
@@ -73,12 +73,12 @@ public final class LessonStages {
   }
 
   /** Returns the lesson's own cluster. */
-  public SimStage main() {
+  public WorldStage main() {
     return main;
   }
 
   /** Returns the swarm beside it, at the same time; empty unless the lesson is about both. */
-  public Optional<SimStage> swarm() {
+  public Optional<WorldStage> swarm() {
     catchUp();
     return swarm;
   }
@@ -90,7 +90,7 @@ public final class LessonStages {
   }
 
   /** Returns the swarm beside the lesson's cluster, or else that cluster. */
-  SimStage of(boolean beside) {
+  WorldStage of(boolean beside) {
     return beside ? swarm().orElseThrow() : main;
   }
 }

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.Step;
@@ -20,21 +20,21 @@ import java.util.function.IntConsumer;
  * The wrong actions of a learner. They change nothing in the play, which continues as well as it
  * can, so a recorded session replays the same whatever counts as wrong.
  */
-final class MistakeLog implements ClusterObserver {
+final class MistakeLog implements Observer {
   /** A command that fails sooner was rejected. One that fails later may still take effect. */
   private static final long REJECTION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Only the first one is shown, unless it is withdrawn. */
   private static final int MAX_MISTAKES = 20;
 
-  private final SimStage stage;
+  private final WorldStage stage;
   private final List<Mistake> mistakes = new ArrayList<>();
   private Optional<Action> latestAction = Optional.empty();
 
   /** The latest command, while it may still turn out to be another way to the goal. */
   private Optional<Mistake> doubtful = Optional.empty();
 
-  MistakeLog(SimStage stage) {
+  MistakeLog(WorldStage stage) {
     this.stage = stage;
   }
 

@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.Beat;
+import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.LessonText;
 import dev.swarmsim.simulator.lesson.Pointer;
-import dev.swarmsim.simulator.lesson.ScriptStep;
 import dev.swarmsim.simulator.report.DiagramLayer;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.Facts;
@@ -43,7 +43,7 @@ final class Narrator {
     redraw = callback;
   }
 
-  void begin(ScriptStep step) {
+  void begin(LessonStep step) {
     layers = step.layers();
     unchecked.clear();
   }
@@ -67,7 +67,7 @@ final class Narrator {
   LessonRemark say(Beat beat, Optional<Condition> because, String who) {
     redraw.run();
     stages.swarmDrawing().ifPresent(DiagramRecorder::poll);
-    SimStage stage = stages.of(beat.beside());
+    WorldStage stage = stages.of(beat.beside());
     Facts facts = stage.facts();
     layers = beat.layers().or(() -> layers);
     beat.holds()

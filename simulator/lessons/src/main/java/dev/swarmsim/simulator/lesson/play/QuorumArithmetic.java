@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.text.Prose;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ final class QuorumArithmetic {
   private QuorumArithmetic() {}
 
   /** Returns the swarm's picture, without the machines that are off and were removed. */
-  static Evidence.Picture picture(SimStage stage) {
+  static Evidence.Picture picture(WorldStage stage) {
     Facts facts = stage.facts();
     var lines = new ArrayList<String>();
     partition(stage).ifPresent(lines::add);
@@ -40,7 +40,7 @@ final class QuorumArithmetic {
   }
 
   /** Groups the machines whose links to the same other machines are cut. */
-  private static Optional<String> partition(SimStage stage) {
+  private static Optional<String> partition(WorldStage stage) {
     var blocked = new TreeMap<String, Set<String>>();
     stage
         .view()

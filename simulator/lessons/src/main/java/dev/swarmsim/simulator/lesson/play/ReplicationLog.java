@@ -5,9 +5,9 @@ import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.run.Observer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** Describes how entries are appended, sent, synced and committed. Heartbeats are left out. */
-final class ReplicationLog implements ClusterObserver {
+final class ReplicationLog implements Observer {
   private final RecentLines lines = new RecentLines();
   private final Map<MemberId, String> names = new TreeMap<>();
 

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.lesson.play;
 
 import dev.swarmsim.simulator.cluster.evaluator.Scorecard;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.LessonText;
-import dev.swarmsim.simulator.lesson.ScriptStep;
+import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Decides which option of a step came true, and counts the learner's right guesses and points. */
 final class StepGrader {
-  private final SimStage stage;
+  private final WorldStage stage;
   private final LessonStages stages;
   private final Narrator narrator;
   private Scorecard scorecard;
@@ -23,7 +23,8 @@ final class StepGrader {
   private int points;
 
   /** Creates a grader that reads the current step's problems from a list, and adds its own. */
-  StepGrader(SimStage stage, LessonStages stages, Narrator narrator, List<LessonProblem> problems) {
+  StepGrader(
+      WorldStage stage, LessonStages stages, Narrator narrator, List<LessonProblem> problems) {
     this.stage = stage;
     this.stages = stages;
     this.narrator = narrator;
@@ -32,7 +33,7 @@ final class StepGrader {
   }
 
   /** Begins to watch the criteria of a step's score. */
-  void watch(ScriptStep step) {
+  void watch(LessonStep step) {
     scorecard.stop();
     scorecard = new Scorecard(stage.cluster(), step.score());
   }
@@ -42,9 +43,9 @@ final class StepGrader {
    *
    * @param output what its commands have printed
    */
-  StepResult grade(ScriptStep step, OptionalInt guessed, String output) {
-    List<ScriptStep.Option> options = step.options();
-    List<ScriptStep.Option> right =
+  StepResult grade(LessonStep step, OptionalInt guessed, String output) {
+    List<LessonStep.Option> options = step.options();
+    List<LessonStep.Option> right =
         options.stream()
             .filter(option -> option.isRight(stages.of(option.beside()).facts(), output))
             .toList();
@@ -52,7 +53,7 @@ final class StepGrader {
     var replies = new ArrayList<List<LessonRemark>>(Collections.nCopies(options.size(), List.of()));
     OptionalInt index = OptionalInt.empty();
     if (right.size() == 1) {
-      ScriptStep.Option cameTrue = right.getFirst();
+      LessonStep.Option cameTrue = right.getFirst();
       index = OptionalInt.of(options.indexOf(cameTrue));
       // The verdict is a claim about the swarm too, so the drawing must agree with it.
       narrator.say(cameTrue.line(), LessonText.NONE, cameTrue.condition(), cameTrue.beside());
@@ -71,7 +72,7 @@ final class StepGrader {
               (right.isEmpty() ? "no option came true: " : "several options came true: ")
                   + (right.isEmpty() ? options : right)
                       .stream()
-                          .filter(ScriptStep.Option::hasTest)
+                          .filter(LessonStep.Option::hasTest)
                           .map(this::describeTest)
                           .collect(Collectors.joining("; "))));
     }
@@ -82,7 +83,7 @@ final class StepGrader {
     return new StepResult(stage.nowNanos(), index, replies, why, met, problems);
   }
 
-  private String describeTest(ScriptStep.Option option) {
+  private String describeTest(LessonStep.Option option) {
     return Stream.concat(
             option
                 .condition()

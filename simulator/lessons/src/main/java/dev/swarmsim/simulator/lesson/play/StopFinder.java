@@ -4,13 +4,13 @@ import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.Message;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.lesson.Stop;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Fault;
@@ -27,11 +27,11 @@ import java.util.TreeSet;
  * Finds the moments of a step's {@link Stop}s. It only observes, so a run has the same events with
  * and without stops.
  */
-final class StopFinder implements ClusterObserver {
+final class StopFinder implements Observer {
   private record Seen(Stop.Event event, String who) {}
 
   private final LessonStages stages;
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Narrator narrator;
   private final ArrayDeque<Stop> pending = new ArrayDeque<>();
   private final List<LessonRemark> found = new ArrayList<>();

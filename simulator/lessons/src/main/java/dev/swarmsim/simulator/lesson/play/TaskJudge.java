@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.lesson.play;
 
-import dev.swarmsim.simulator.cluster.stage.SimStage;
 import dev.swarmsim.simulator.cluster.terminal.ClusterTerminal;
 import dev.swarmsim.simulator.lesson.LessonAction;
 import dev.swarmsim.simulator.lesson.LessonStep;
 import dev.swarmsim.simulator.lesson.Pointer;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ContainerFault;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Compares what a learner does to the swarm with what a step's task asks for. */
 final class TaskJudge {
-  private final SimStage stage;
+  private final WorldStage stage;
   private final Optional<Condition> goal;
   private final List<Step> solution;
   private final boolean edits;
@@ -32,7 +32,7 @@ final class TaskJudge {
   /** The machines and tasks of the solution's faults, as they were when the step began. */
   private final List<Pointer> targets;
 
-  TaskJudge(SimStage stage, Optional<LessonStep.Task> task) {
+  TaskJudge(WorldStage stage, Optional<LessonStep.Task> task) {
     this.stage = stage;
     this.goal = task.flatMap(LessonStep.Task::goal);
     this.solution =
@@ -57,7 +57,7 @@ final class TaskJudge {
   }
 
   /** Returns the machines that a target certainly means; none for a random one. */
-  static List<String> machines(Target target, SimStage stage) {
+  static List<String> machines(Target target, WorldStage stage) {
     return switch (target) {
       case Target.Node(String name) -> List.of(name);
       case Target.Several several ->

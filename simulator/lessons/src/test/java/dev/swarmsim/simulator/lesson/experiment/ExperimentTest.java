@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.lesson.experiment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -59,7 +59,7 @@ class ExperimentTest {
   }
 
   private static ScenarioSpec swarm() throws ScenarioException {
-    return Orchestrators.parser()
+    return ScenarioRunner.reader()
         .read(
             "x",
             "{scenario: 1, name: x, cluster: {managers: 1}, network: {delay: 5ms}, disk: {sync:"

@@ -4,15 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.lesson.Lesson;
 import dev.swarmsim.simulator.lesson.LessonLibrary;
 import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.lesson.LessonScript;
 import dev.swarmsim.simulator.lesson.experiment.ExperimentCache;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.write.TypedStep;
 import java.util.List;
@@ -36,8 +37,8 @@ class LessonPlayTest {
   @ParameterizedTest
   @ValueSource(longs = 42)
   void taskIsDoneByAnyWayToItsGoal(long seed) throws ScenarioException {
-    LessonScript lesson = lesson(TWO_OF_THREE);
-    SimStage stage = Orchestrators.open(lesson.scenario(), RunSettings.DEFAULT.withSeed(seed), 0);
+    Lesson lesson = lesson(TWO_OF_THREE);
+    WorldStage stage = Orchestrators.open(lesson.scenario(), RunOptions.DEFAULT.withSeed(seed), 0);
     LessonPlay play = LessonPlay.alone(lesson, stage, seed, new ExperimentCache());
     play.guess(OptionalInt.of(1));
 
@@ -88,9 +89,9 @@ class LessonPlayTest {
   @ParameterizedTest
   @ValueSource(longs = 42)
   void healingASplitBrainStartsNoMessageStorm(long seed) throws ScenarioException {
-    LessonScript lesson =
-        LessonLibrary.script("half-is-not-a-majority", Orchestrators.parser()).orElseThrow();
-    SimStage stage = Orchestrators.open(lesson.scenario(), RunSettings.DEFAULT.withSeed(seed), 0);
+    Lesson lesson =
+        LessonLibrary.script("half-is-not-a-majority", ScenarioRunner.reader()).orElseThrow();
+    WorldStage stage = Orchestrators.open(lesson.scenario(), RunOptions.DEFAULT.withSeed(seed), 0);
     LessonPlay play = LessonPlay.alone(lesson, stage, seed, new ExperimentCache());
     play.guess(OptionalInt.empty());
     play.solve();
@@ -98,7 +99,7 @@ class LessonPlayTest {
     long before = stage.events();
 
     stage.act(
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .step(lesson.scenario().cluster(), "{heal: all}", "heal", stage.nowNanos()));
     stage.runFor(30 * SECOND);
 
@@ -122,11 +123,11 @@ class LessonPlayTest {
   @ParameterizedTest
   @ValueSource(longs = 42)
   void drawingWithAnotherNumberOfContainersIsAProblem(long seed) throws ScenarioException {
-    LessonScript lesson =
+    Lesson lesson =
         lesson(
             "then: {on: m1, docker: service create --name web --replicas 2 nginx}, why:"
                 + " '${running(web)} run'");
-    SimStage stage = Orchestrators.open(lesson.scenario(), RunSettings.DEFAULT.withSeed(seed), 0);
+    WorldStage stage = Orchestrators.open(lesson.scenario(), RunOptions.DEFAULT.withSeed(seed), 0);
     var recorder = new DiagramRecorder(0);
     stage.watchedBy(recorder);
     var stale = new DrawnState();
@@ -241,7 +242,7 @@ class LessonPlayTest {
             seed);
 
     play.attempt(
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .step(
                 play.lesson().scenario().cluster(),
                 TypedStep.yaml(typed, machines, "m1"),
@@ -273,7 +274,7 @@ class LessonPlayTest {
     play.stage().crash(List.of("m3"));
 
     play.attempt(
-        Orchestrators.parser()
+        ScenarioRunner.reader()
             .step(play.lesson().scenario().cluster(), "{restart: m3}", "typed", 0));
     play.settle();
 
@@ -305,7 +306,8 @@ class LessonPlayTest {
 
     play.noticeCommand("docker service rm web").accept(0);
     play.attempt(
-        Orchestrators.parser().step(play.lesson().scenario().cluster(), "{crash: m2}", "typed", 0));
+        ScenarioRunner.reader()
+            .step(play.lesson().scenario().cluster(), "{crash: m2}", "typed", 0));
     play.settle();
 
     assertTrue(play.mistake().orElseThrow().text().contains("`docker service rm web`"));
@@ -384,28 +386,28 @@ class LessonPlayTest {
   }
 
   private static LessonPlay started(String step, long seed) throws ScenarioException {
-    LessonScript lesson = lesson(step);
+    Lesson lesson = lesson(step);
     return LessonPlay.alone(
         lesson,
-        Orchestrators.open(lesson.scenario(), RunSettings.DEFAULT.withSeed(seed), 0),
+        Orchestrators.open(lesson.scenario(), RunOptions.DEFAULT.withSeed(seed), 0),
         seed,
         new ExperimentCache());
   }
 
-  private static LessonScript lesson(String step) throws ScenarioException {
+  private static Lesson lesson(String step) throws ScenarioException {
     return LessonReader.read(
         "x",
         "lesson: 1\nname: x\ntitle: X\ncluster: {managers: 3}\nsteps:\n- {title: A, " + step + " }",
-        Orchestrators.parser());
+        ScenarioRunner.reader());
   }
 
   @Test
   void checkThatBreaksWhileTheLearnerReadsIsAProblem() throws ScenarioException {
-    LessonScript lesson =
+    Lesson lesson =
         LessonReader.read(
             "x",
             "{lesson: 1, name: x, title: X, cluster: {managers: 1}, steps: [{title: A}]}",
-            Orchestrators.parser());
+            ScenarioRunner.reader());
     var planting =
         new LessonRehearsal.Listener() {
           @Override

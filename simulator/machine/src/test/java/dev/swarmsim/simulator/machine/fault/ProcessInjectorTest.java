@@ -10,8 +10,9 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.InfrastructurePlan;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,9 +40,7 @@ class ProcessInjectorTest {
     machines =
         new Infrastructure(
             InfrastructurePlan.of(
-                new ScenarioReader(List.of(), line -> Optional.empty())
-                    .parser()
-                    .read("echo.yaml", text)));
+                ScenarioReader.ofSyntax(OrchestratorProfile.SWARM).read("echo.yaml", text)));
     software = new EchoSoftware(machines);
     faults = new Injectors(machines);
     machines.install(software);

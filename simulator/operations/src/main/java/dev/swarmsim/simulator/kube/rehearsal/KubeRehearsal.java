@@ -107,8 +107,7 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
 
   @Override
   protected Action command(Target node, String line, Optional<Integer> exit) {
-    return new Action.Kubectl(
-        node, line, List.of(), List.of(), Optional.empty(), exit, Optional.empty());
+    return Action.Command.of("kubectl", node, line, exit);
   }
 
   @Override

@@ -1,6 +1,5 @@
 /**
- * The rules of {@code check} for a swarm, and their docker commands. Start at {@link
- * dev.swarmsim.simulator.audit.swarm.SwarmRule}.
+ * The rules of {@code check} for a swarm, and their docker commands. Start at {@link SwarmRule}.
  *
  * <p>Internal: not a supported API.
  */

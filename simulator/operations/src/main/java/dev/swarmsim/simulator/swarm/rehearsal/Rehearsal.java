@@ -8,11 +8,11 @@ import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.assumption.UserAssumptions;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
 import dev.swarmsim.simulator.rehearsal.SteppedRun;
+import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -97,8 +97,7 @@ public final class Rehearsal extends SteppedRun<Rehearsal> {
 
   @Override
   protected Action command(Target node, String line, Optional<Integer> exit) {
-    return new Action.Docker(
-        node, line, List.of(), List.of(), Optional.empty(), exit, Optional.empty());
+    return Action.Command.of("docker", node, line, exit);
   }
 
   @Override
@@ -167,7 +166,7 @@ public final class Rehearsal extends SteppedRun<Rehearsal> {
     begin(node, List.of("swarm", "unlock", "<<<", key));
   }
 
-  private final class Events implements ClusterObserver, SwarmObserver {
+  private final class Events implements Observer, SwarmObserver {
 
     @Override
     public void committed(StoreCommit commit) {

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Tone;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.kube.rehearsal.KubeRehearsal;
 import dev.swarmsim.simulator.kube.rehearsal.TestClusters;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.swarm.rehearsal.TestSwarms;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +47,7 @@ class EtcdRecoveryTest {
     assertSays("assume kubeadm's layout", advice);
     assertEquals(
         Optional.empty(),
-        ScenarioRun.run(advice.run().orElseThrow(), RunSettings.DEFAULT).failure());
+        ScenarioRunner.run(advice.run().orElseThrow(), RunOptions.DEFAULT).failure());
   }
 
   @Test

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.meter.Period;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.text.Prose;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,8 @@ class KubeRehearsalTest {
     WorkloadWatch watch = run.watch();
     assertTrue(run.drain(nodeOfWeb(run)).finished());
     assertEquals(List.of(1, 0, 1), watch.impact(WEB).levels().stream().map(Period::value).toList());
-    assertEquals(run.traceHash(), ScenarioRun.run(run.scenario(), RunSettings.DEFAULT).traceHash());
+    assertEquals(
+        run.traceHash(), ScenarioRunner.run(run.scenario(), RunOptions.DEFAULT).traceHash());
   }
 
   @Test

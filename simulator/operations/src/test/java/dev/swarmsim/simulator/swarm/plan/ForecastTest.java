@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.advice.Advice;
+import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.plan.Forecast;
 import dev.swarmsim.simulator.plan.PlanAdvice;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -16,6 +16,7 @@ import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import dev.swarmsim.simulator.swarm.rehearsal.Rehearsal;
 import dev.swarmsim.simulator.swarm.rehearsal.TestSwarms;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,9 +160,9 @@ class ForecastTest {
     String stack =
         "services: {a: {image: nginx, logging: {driver: json-file, options: {max-size: 1m,"
             + " max-file: 3, compress: 'true'}}}}";
-    ScenarioRunner live =
+    ScenarioRun live =
         TestSwarms.live(
-            new SplittableRandom(1), Map.of("first.yml", stack), "node ls", new Observer() {});
+            new SplittableRandom(1), Map.of("first.yml", stack), "node ls", new SwarmObserver() {});
 
     Advice advice =
         plan(
@@ -186,9 +187,9 @@ class ForecastTest {
   @Test
   void secretOfAnImportedStackIsAssumedUnchanged() {
     String stack = "{services: {a: {image: nginx}}, secrets: {key: {file: first.yml}}}";
-    ScenarioRunner live =
+    ScenarioRun live =
         TestSwarms.live(
-            new SplittableRandom(1), Map.of("first.yml", stack), "node ls", new Observer() {});
+            new SplittableRandom(1), Map.of("first.yml", stack), "node ls", new SwarmObserver() {});
     var command =
         new PlannedCommand(
             List.of("stack", "deploy", "-c", "first.yml", "s"),
@@ -300,12 +301,12 @@ class ForecastTest {
   @CsvSource({"start-first, 2", "stop-first, 1"})
   void importedUpdateStaysStuckWhereItWas(String order, int running) {
     String stack = "services: {a: {image: nginx, deploy: {replicas: 2}}}";
-    ScenarioRunner live =
+    ScenarioRun live =
         TestSwarms.live(
             new SplittableRandom(1),
             Map.of("first.yml", stack),
             "service update -d --reserve-memory 99g --update-order " + order + " s_a",
-            new Observer() {});
+            new SwarmObserver() {});
     TestSwarms.runTo(live, 3 * TestSwarms.MINUTE_NANOS);
 
     Advice advice = deploy(TestSwarms.imported(live), stack);
@@ -320,12 +321,12 @@ class ForecastTest {
   void settingThatTheEngineDropsIsNoChange(String setting) {
     String stack = "services: {a: {image: nginx, %s}}";
     String stored = setting.replaceFirst("isolation: default|, start_interval: 1s", "");
-    ScenarioRunner live =
+    ScenarioRun live =
         TestSwarms.live(
             new SplittableRandom(1),
             Map.of("first.yml", stack.formatted(stored)),
             "node ls",
-            new Observer() {});
+            new SwarmObserver() {});
 
     assertEquals(
         "No changes.", deploy(TestSwarms.imported(live), stack.formatted(setting)).verdict());

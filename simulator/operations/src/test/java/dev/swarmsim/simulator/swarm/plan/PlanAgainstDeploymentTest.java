@@ -11,16 +11,16 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.check.StoreCommit;
+import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.plan.Forecast;
 import dev.swarmsim.simulator.plan.ObjectChange;
 import dev.swarmsim.simulator.plan.Plan;
 import dev.swarmsim.simulator.plan.PlanAdvice;
 import dev.swarmsim.simulator.plan.Rollout;
-import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.swarm.rehearsal.Impact;
 import dev.swarmsim.simulator.swarm.rehearsal.TestSwarms;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ class PlanAgainstDeploymentTest {
 
     String line = "stack deploy -c second.yml " + (random.nextBoolean() ? "--prune s" : "s");
     var fewest = new TreeMap<String, Integer>();
-    ScenarioRunner live = TestSwarms.live(random, files, line, watch(fewest));
+    ScenarioRun live = TestSwarms.live(random, files, line, watch(fewest));
     var command =
         new PlannedCommand(
             DockerCommandLine.parse(line),
@@ -96,8 +96,8 @@ class PlanAgainstDeploymentTest {
     assertFalse(second.isBlocked());
   }
 
-  private static Observer watch(Map<String, Integer> fewest) {
-    return new Observer() {
+  private static SwarmObserver watch(Map<String, Integer> fewest) {
+    return new SwarmObserver() {
       @Override
       public void committed(StoreCommit commit) {
         for (Service service : commit.store().all(ObjectKind.SERVICE)) {

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.docker.Workspace;
 import dev.swarmsim.simulator.harm.Harm;
 import dev.swarmsim.simulator.plan.ObjectChange;
 import dev.swarmsim.simulator.plan.Plan;
 import dev.swarmsim.simulator.plan.Rollout;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -151,7 +151,10 @@ class PlannerTest {
     Rehearsal swarm =
         TestSwarms.imported(
             TestSwarms.live(
-                new SplittableRandom(1), Map.of("first.yml", stack), "node ls", new Observer() {}));
+                new SplittableRandom(1),
+                Map.of("first.yml", stack),
+                "node ls",
+                new SwarmObserver() {}));
 
     assertFalse(plan(swarm, "service create 127.0.0.1:5000/app:2").isBlocked());
   }

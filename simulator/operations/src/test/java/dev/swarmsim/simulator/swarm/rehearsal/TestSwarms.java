@@ -5,16 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.Store;
 import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.imported.HiddenValues;
 import dev.swarmsim.simulator.imported.SwarmCapture;
 import dev.swarmsim.simulator.imported.SwarmFile;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
+import dev.swarmsim.simulator.swarm.SwarmCluster;
+import dev.swarmsim.simulator.verdict.ScenarioRun;
 import dev.swarmsim.simulator.world.WorldCapture;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class TestSwarms {
 
   public static ScenarioSpec read(String text) {
     try {
-      return Orchestrators.parser().read("test.yaml", text);
+      return ScenarioRunner.reader().read("test.yaml", text);
     } catch (ScenarioException invalid) {
       throw new AssertionError(invalid);
     }
@@ -56,8 +57,8 @@ public final class TestSwarms {
   }
 
   /** Returns a random swarm with "first.yml" deployed, a minute before it runs a docker command. */
-  public static ScenarioRunner live(
-      RandomGenerator random, Map<String, String> files, String command, Observer observer) {
+  public static ScenarioRun live(
+      RandomGenerator random, Map<String, String> files, String command, SwarmObserver observer) {
     ScenarioSpec scenario =
         read(
             """
@@ -71,39 +72,41 @@ public final class TestSwarms {
             cluster: {managers: {count: %s, zones: [a, b, c]}, workers: {count: %s, zones: [a, b, c]}}
             """
                 .formatted(command, pick(random, "1", "2", "3", "3", "5"), random.nextInt(2, 7)));
-    ScenarioRunner run =
-        ScenarioRunner.open(
+    ScenarioRun run =
+        ScenarioRun.open(
             scenario.but().files(new ScenarioFiles(new TreeMap<>(files), Optional.empty())).build(),
-            RunOptions.DEFAULT.withSeed(random.nextLong()).watchedBy(observer));
+            RunOptions.DEFAULT.withSeed(random.nextLong()));
+    SwarmCluster.of(run.stage().cluster()).watchedBy(observer);
     assertFalse(runTo(run, MINUTE_NANOS).all(ObjectKind.SERVICE).isEmpty());
     return run;
   }
 
   /** Advances a run and returns a copy of its objects. */
-  public static StoreView runTo(ScenarioRunner run, long nanos) {
+  public static StoreView runTo(ScenarioRun run, long nanos) {
     while (run.nextNanos().orElseThrow() < nanos) {
       run.step();
     }
-    return Store.restore(WorldCapture.of(run.simWorld()).objects());
+    return Store.restore(WorldCapture.of(SwarmCluster.of(run.stage().cluster()).world()).objects());
   }
 
   /** Imports a swarm through its file, without private values. */
-  public static Rehearsal imported(ScenarioRunner live) {
+  public static Rehearsal imported(ScenarioRun live) {
     String text =
         SwarmFile.of(
                 new HiddenValues("0123456789abcdef0123456789abcdef")
-                    .hide(WorldCapture.of(live.simWorld()).capture()))
+                    .hide(
+                        WorldCapture.of(SwarmCluster.of(live.stage().cluster()).world()).capture()))
             .text();
     return Rehearsal.open(SwarmFile.parse(text).spec("imported"));
   }
 
   /** Returns what an import of a rehearsal's swarm would read, with its private values. */
   public static SwarmCapture capture(Rehearsal swarm) {
-    ScenarioRunner run = ScenarioRunner.open(swarm.scenario(), RunOptions.DEFAULT);
+    ScenarioRun run = ScenarioRun.open(swarm.scenario(), RunOptions.DEFAULT);
     while (run.step()) {
       // Events schedule their successors.
     }
-    return WorldCapture.of(run.simWorld()).capture();
+    return WorldCapture.of(SwarmCluster.of(run.stage().cluster()).world()).capture();
   }
 
   public static String pick(RandomGenerator random, String... choices) {

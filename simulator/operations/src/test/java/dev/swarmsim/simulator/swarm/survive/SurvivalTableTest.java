@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.rehearsal.RehearsalException;
-import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.survive.LossRun;
@@ -42,7 +42,7 @@ class SurvivalTableTest {
     Rehearsal swarm =
         TestSwarms.imported(
             TestSwarms.live(
-                random, Map.of("first.yml", stack(random)), "node ls", new Observer() {}));
+                random, Map.of("first.yml", stack(random)), "node ls", new SwarmObserver() {}));
 
     SurvivalTable<Node> table =
         SurvivalTable.of(

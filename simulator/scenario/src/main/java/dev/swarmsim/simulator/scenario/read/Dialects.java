@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.util.List;
 import java.util.Optional;
 
-/** The orchestrators that a {@link ScenarioParser} accepts. */
+/** The orchestrators that a {@link ScenarioReader} accepts. */
 public interface Dialects {
   /** Returns their profiles, beginning with that of a scenario that names none. */
   List<OrchestratorProfile> profiles();

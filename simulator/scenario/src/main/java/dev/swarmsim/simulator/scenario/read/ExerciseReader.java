@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.scenario.read;
 
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Claim;
-import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
@@ -73,7 +72,7 @@ final class ExerciseReader {
         new Exercise(
             section.need("title").flatMap(DocumentValue::text).orElse(""),
             start.orElse(0L),
-            goals.stream().filter(Criterion.class::isInstance).map(Criterion.class::cast).toList(),
+            goals,
             section.get("stays").flatMap(this::time).orElse(Claim.STAYS_NANOS),
             texts(section, "hints"),
             section.get("cause").flatMap(DocumentValue::text).orElse(""),
@@ -81,7 +80,7 @@ final class ExerciseReader {
             gone(section),
             section.get("solution").map(this::solution).orElse(List.of()),
             section.get("answer").flatMap(answer -> answer(answer, start.orElse(0L))));
-    return Optional.of(scenario.with(exercise, goals));
+    return Optional.of(scenario.with(exercise));
   }
 
   private boolean statesDefault(String key) {

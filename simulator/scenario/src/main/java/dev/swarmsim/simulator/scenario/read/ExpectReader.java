@@ -4,11 +4,9 @@ import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ReplayPlan;
 import dev.swarmsim.simulator.scenario.SeenEffect;
 import dev.swarmsim.simulator.scenario.SeenEvent;
-import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Vocabulary;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
@@ -53,7 +51,7 @@ final class ExpectReader {
   private final List<String> knownChecks;
   private final Optional<Vocabulary> vocabulary;
   private final StepsReader steps;
-  private final List<StatedClaim> stated = new ArrayList<>();
+  private final List<Claim> claims = new ArrayList<>();
 
   /**
    * @param vocabulary the names that conditions may use; if empty, conditions are skipped
@@ -94,13 +92,7 @@ final class ExpectReader {
     items(section.get(), "sometimes").forEach(n -> sometimes(n).ifPresent(sometimes::add));
     Optional<Expectations.History> history =
         section.get().get("history").flatMap(new HistoryReader(problems)::history);
-    return new Expectations(checks, List.of(), List.of(), List.of(), List.of(), sometimes, history)
-        .withClaims(stated.stream().map(StatedClaim::claim).toList());
-  }
-
-  /** Returns the claims that {@link #expectations} has read. */
-  List<StatedClaim> stated() {
-    return stated;
+    return new Expectations(checks, claims, sometimes, history);
   }
 
   /** Returns the entries under {@code seen} that {@link #expectations} has read. */
@@ -269,10 +261,10 @@ final class ExpectReader {
   private void addClaim(Node node, Claim.Form form) {
     List<String> keys =
         switch (form) {
-          case ALWAYS, NEVER -> List.of("from", "to", "that", Provisos.KEY);
-          case AT -> List.of("time", "that", Provisos.KEY);
-          case EVENTUALLY -> List.of("after", "within", "that", Provisos.KEY);
-          case SETTLES -> List.of("after", "within", "to", "that", Provisos.KEY);
+          case ALWAYS, NEVER -> List.of("from", "to", "that", Expectations.MAY_BE_UNTESTED);
+          case AT -> List.of("time", "that", Expectations.MAY_BE_UNTESTED);
+          case EVENTUALLY -> List.of("after", "within", "that", Expectations.MAY_BE_UNTESTED);
+          case SETTLES -> List.of("after", "within", "to", "that", Expectations.MAY_BE_UNTESTED);
         };
     Section.of(node, key(form), keys, problems).ifPresent(entry -> addClaim(entry, form, keys));
   }
@@ -287,12 +279,17 @@ final class ExpectReader {
     long to = keys.contains("to") ? spanEnd(entry, form, deadline) : deadline;
     Optional<Condition> that = that(entry);
     if (that.isPresent()) {
-      stated.add(
-          new StatedClaim(
-              new Claim(form, from, deadline, to, that.get(), entry.line()),
+      claims.add(
+          new Claim(
+              form,
+              from,
+              deadline,
+              to,
+              that.get(),
+              entry.line(),
               waitingStep(start),
               waitingStep(entry.get("to")),
-              scalars.isSet(entry, Provisos.KEY)));
+              scalars.isSet(entry, Expectations.MAY_BE_UNTESTED)));
     }
   }
 

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.scenario.read;
 
 import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.Problem;
-import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.Range;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -20,10 +20,8 @@ import dev.swarmsim.simulator.text.Suggestions;
 import dev.swarmsim.simulator.text.TextException;
 import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -45,7 +43,7 @@ final class RandomSectionReader {
           "operations",
           "commands",
           "vary",
-          Provisos.KEY);
+          Expectations.MAY_BE_UNTESTED);
 
   private static final int TRIES = 12;
 
@@ -53,17 +51,16 @@ final class RandomSectionReader {
   private static final int VARIATION_TRIES = 150;
 
   private final ClusterLayout cluster;
-  private final ScenarioParser steps;
+  private final ScenarioReader steps;
 
   private final Problems problems;
-  private final Set<String> optional = new HashSet<>();
   private final Scalars scalars;
   private final TemplateReader templates;
 
   /**
    * @param steps validates drawn steps
    */
-  RandomSectionReader(ClusterLayout cluster, ScenarioParser steps, Problems problems) {
+  RandomSectionReader(ClusterLayout cluster, ScenarioReader steps, Problems problems) {
 
     this.cluster = cluster;
     this.steps = steps;
@@ -91,19 +88,7 @@ final class RandomSectionReader {
         .flatMap(section -> plan(section, key));
   }
 
-  /** Returns the sections read so far that may go untested. */
-  Set<String> optional() {
-    return optional;
-  }
-
-  private void noteOptional(Section section, String name) {
-    if (scalars.isSet(section, Provisos.KEY)) {
-      optional.add(name);
-    }
-  }
-
   private Optional<SwarmPlan> plan(Section section, String key) {
-    noteOptional(section, Provisos.RANDOM);
     List<SwarmPlan.Kind> from =
         section.need("from", key, problems).map(this::faults).orElse(List.of());
     Optional<Range> during =
@@ -128,6 +113,7 @@ final class RandomSectionReader {
             operations,
             commands,
             section.get("vary").flatMap(this::vary),
+            scalars.isSet(section, Expectations.MAY_BE_UNTESTED),
             section.line()));
   }
 
@@ -348,9 +334,11 @@ final class RandomSectionReader {
 
   Optional<LivenessPlan> liveness(Node node) {
     return Section.of(
-            node, "liveness", List.of("heal", "core", "converge-within", Provisos.KEY), problems)
+            node,
+            "liveness",
+            List.of("heal", "core", "converge-within", Expectations.MAY_BE_UNTESTED),
+            problems)
         .flatMap(section -> {
-          noteOptional(section, Provisos.LIVENESS);
           Optional<Long> heal =
               section
                   .need("heal", "liveness", problems)
@@ -371,6 +359,7 @@ final class RandomSectionReader {
                       heal.get(),
                       all ? LivenessPlan.Core.ALL : LivenessPlan.Core.RANDOM_MAJORITY,
                       within.get(),
+                      scalars.isSet(section, Expectations.MAY_BE_UNTESTED),
                       section.line()))
               : Optional.empty();
         });

@@ -198,11 +198,12 @@ public final class ScenarioCatalogue {
   /** Returns what an orchestrator must have for an action; empty if every one can run it. */
   public static Optional<Capability> needs(Action action) {
     return switch (action) {
-      case Action.Docker docker -> Optional.of(Capability.CONTAINERS);
+      case Action.Command command when command.isDocker() -> Optional.of(Capability.CONTAINERS);
       case Action.Request request -> Optional.of(Capability.CONTAINERS);
       case Action.Resolve lookup -> Optional.of(Capability.CONTAINERS);
-      case Action.Kubectl kubectl -> Optional.of(Capability.KUBERNETES_API);
-      case Action.OtherClient other when isTool(other.program()) ->
+      case Action.Command command when command.program().equals("kubectl") ->
+          Optional.of(Capability.KUBERNETES_API);
+      case Action.Command command when isTool(command.program()) ->
           Optional.of(Capability.ETCD_TOOLS);
       case Action.Skip skip -> Optional.of(Capability.QUIET_TIME);
       case NodeFault.WithProcess fault when fault.only().isPresent() ->

@@ -55,7 +55,7 @@ public final class ScenarioDocument {
    * @throws ScenarioException if the text is not a mapping with the key {@code format}
    */
   public ScenarioDocument(
-      ScenarioParser reader, String format, List<String> ownKeys, String file, String text)
+      ScenarioReader reader, String format, List<String> ownKeys, String file, String text)
       throws ScenarioException {
     problems = new Problems(file, text);
     Optional<Node> tree =

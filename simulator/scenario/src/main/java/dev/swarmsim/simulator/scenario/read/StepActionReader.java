@@ -113,13 +113,7 @@ final class StepActionReader {
     Optional<String> refused = step.get("refused").flatMap(n -> scalars.text(n, "refused"));
     Optional<Integer> exit = step.get("exit").flatMap(n -> scalars.integer(n, "exit", 0, 255));
     Optional<String> as = step.get("as").flatMap(this::keptName);
-    Action.Command action =
-        switch (client) {
-          case "docker" -> new Action.Docker(node, line.get(), shows, lacks, refused, exit, as);
-          case "kubectl" -> new Action.Kubectl(node, line.get(), shows, lacks, refused, exit, as);
-          default ->
-              new Action.OtherClient(client, node, line.get(), shows, lacks, refused, exit, as);
-        };
+    var action = new Action.Command(client, node, line.get(), shows, lacks, refused, exit, as);
     checkCommand(value, action);
 
     return on.map(target -> action);

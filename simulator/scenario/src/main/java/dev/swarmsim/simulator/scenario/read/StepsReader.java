@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario.read;
 
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Trigger;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
@@ -26,7 +26,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 final class StepsReader {
   private static final Pattern ID = Pattern.compile("[a-z][a-z0-9-]{0,62}");
   private static final List<String> COMMON_KEYS =
-      List.of("at", "when", "id", "for", "may-fail", Provisos.KEY);
+      List.of("at", "when", "id", "for", "may-fail", Expectations.MAY_BE_UNTESTED);
 
   private final Problems problems;
   private final Scalars scalars;
@@ -37,7 +37,6 @@ final class StepsReader {
   private final Map<String, ScenarioCatalogue.ActionEntry> known = new LinkedHashMap<>();
   private final Map<String, Optional<Long>> times = new TreeMap<>();
   private final Set<String> waiting = new HashSet<>();
-  private final Set<Provisos.StepPlace> optional = new HashSet<>();
   private long lastNanos;
 
   StepsReader(StepActionReader actions, Problems problems) {
@@ -65,11 +64,6 @@ final class StepsReader {
     return waiting;
   }
 
-  /** Returns the steps that may go untested. */
-  Set<Provisos.StepPlace> optional() {
-    return optional;
-  }
-
   /**
    * Reads a step that must not have a time.
    *
@@ -80,7 +74,8 @@ final class StepsReader {
         .ifPresent(step -> {
           rejectKey(step, "at", why);
           rejectKey(step, "when", why);
-          rejectKey(step, Provisos.KEY, "only a step of a scenario may go untested");
+          rejectKey(
+              step, Expectations.MAY_BE_UNTESTED, "only a step of a scenario may go untested");
           step(step, Optional.of(0L), Optional.empty());
           actions.rememberOutput(step);
         });
@@ -129,12 +124,10 @@ final class StepsReader {
             mayLast ? lasts : Optional.empty(),
             step.line(),
             scalars.isSet(step, "may-fail"),
-            when);
+            when,
+            scalars.isSet(step, Expectations.MAY_BE_UNTESTED));
     actions.faults().remember(read);
     steps.add(read);
-    if (scalars.isSet(step, Provisos.KEY)) {
-      optional.add(Provisos.StepPlace.of(read));
-    }
   }
 
   private void checkOrder(Section step, long nanos) {
@@ -195,7 +188,8 @@ final class StepsReader {
 
   private void checkKeys(Section step, ScenarioCatalogue.ActionEntry entry) {
     String action = entry.name();
-    var allowed = new ArrayList<>(List.of("at", "when", "id", "may-fail", Provisos.KEY));
+    var allowed =
+        new ArrayList<>(List.of("at", "when", "id", "may-fail", Expectations.MAY_BE_UNTESTED));
     allowed.addAll(entry.options());
     for (String key : step.keys()) {
       if (allowed.contains(key) || key.equals(action)) {

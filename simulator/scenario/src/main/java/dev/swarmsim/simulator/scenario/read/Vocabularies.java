@@ -27,6 +27,6 @@ public final class Vocabularies {
   public static Vocabulary of(ScenarioSpec scenario) {
     return of(
         scenario.cluster(),
-        ScenarioParser.mentionedServices(Optional.of(scenario.cluster()), scenario.steps()));
+        ScenarioReader.mentionedServices(Optional.of(scenario.cluster()), scenario.steps()));
   }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * imported cluster mentions.
  *
  * <p>These are warnings, because controllers derive names. Without namespaces, {@link
- * ScenarioParser} reports errors instead.
+ * ScenarioReader} reports errors instead.
  */
 public final class WorkloadTypos {
   /** A word, without the final hyphen of a {@code generateName}. */

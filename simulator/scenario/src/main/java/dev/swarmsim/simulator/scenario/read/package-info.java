@@ -1,7 +1,7 @@
 /**
  * Reads and validates scenario files, and reports all their errors together.
  *
- * <p>Start at {@code ScenarioParser}. Its {@code Dialects} supply the orchestrators, with their
+ * <p>Start at {@code ScenarioReader}. Its {@code Dialects} supply the orchestrators, with their
  * checks and commands. It calls one reader for each section:
  *
  * <ul>

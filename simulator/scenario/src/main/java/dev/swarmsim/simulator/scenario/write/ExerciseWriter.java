@@ -15,17 +15,17 @@ final class ExerciseWriter {
 
   private ExerciseWriter() {}
 
-  static String section(Exercise exercise, List<Goal> goals) {
+  static String section(Exercise exercise) {
     var writer = new ExerciseWriter();
-    writer.write(exercise, goals);
+    writer.write(exercise);
     exercise.answer().ifPresent(writer::write);
     return writer.text.toString();
   }
 
-  private void write(Exercise exercise, List<Goal> goals) {
+  private void write(Exercise exercise) {
     value("  title", exercise.title());
     value("  start", Durations.format(exercise.startNanos()));
-    list("  ", "goals", goals.stream().map(ExerciseWriter::goal).toList());
+    list("  ", "goals", exercise.goals().stream().map(ExerciseWriter::goal).toList());
     if (exercise.staysNanos() != Claim.STAYS_NANOS) {
       value("  stays", Durations.format(exercise.staysNanos()));
     }

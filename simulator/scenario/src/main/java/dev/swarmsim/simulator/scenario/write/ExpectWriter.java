@@ -3,11 +3,9 @@ package dev.swarmsim.simulator.scenario.write;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeenEffect;
 import dev.swarmsim.simulator.scenario.SeenEvent;
-import dev.swarmsim.simulator.scenario.StatedClaim;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
@@ -115,19 +113,20 @@ final class ExpectWriter {
   }
 
   private List<String> claims(ScenarioSpec scenario, Claim.Form form) {
-    return scenario.statedClaims().stream()
-        .filter(one -> one.claim().form() == form)
+    return scenario.expect().claims().stream()
+        .filter(one -> one.form() == form)
         .map(one ->
-            keys(one).unless(!one.mayBeUntested(), Provisos.KEY, "true").wrapped(ITEM_COLUMN))
+            keys(one)
+                .unless(!one.mayBeUntested(), Expectations.MAY_BE_UNTESTED, "true")
+                .wrapped(ITEM_COLUMN))
         .toList();
   }
 
-  private FlowMap keys(StatedClaim stated) {
-    Claim claim = stated.claim();
-    boolean fromStart = claim.fromNanos() == 0 && stated.fromStep().isEmpty();
+  private FlowMap keys(Claim claim) {
+    boolean fromStart = claim.fromNanos() == 0 && claim.fromStep().isEmpty();
     boolean open = claim.toNanos() == Long.MAX_VALUE || claim.form() == Claim.Form.EVENTUALLY;
-    String from = stated.fromStep().orElse(time(claim.fromNanos()));
-    String to = stated.toStep().orElse(time(claim.toNanos()));
+    String from = claim.fromStep().orElse(time(claim.fromNanos()));
+    String to = claim.toStep().orElse(time(claim.toNanos()));
     return switch (claim.form()) {
       case ALWAYS, NEVER ->
           that(new FlowMap(), claim.that()).unless(fromStart, "from", from).unless(open, "to", to);

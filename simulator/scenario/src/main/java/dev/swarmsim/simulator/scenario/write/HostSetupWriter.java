@@ -36,9 +36,7 @@ final class HostSetupWriter {
             "generic-resources",
             resources.toString())
         .unless(
-            setup.absolutePaths().equals(inherited.absolutePaths()),
-            "host-paths",
-            YamlScalars.list(setup.absolutePaths()))
+            setup.paths().equals(inherited.paths()), "host-paths", YamlScalars.list(setup.paths()))
         .unless(setup.platform() == inherited.platform(), "platform", setup.platform().toString());
   }
 

@@ -2,15 +2,16 @@ package dev.swarmsim.simulator.scenario.write;
 
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
+import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Limits;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.scenario.ScenarioEnd;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Trigger;
 import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
 import dev.swarmsim.simulator.text.Durations;
@@ -22,7 +23,7 @@ import java.util.Optional;
 /**
  * Writes a scenario as readable YAML: one line per step, defaults omitted.
  *
- * <p>{@link ScenarioParser} reads it back to an equal scenario, except for line numbers and the
+ * <p>{@link ScenarioReader} reads it back to an equal scenario, except for line numbers and the
  * file directory: only {@link ScenarioFiles#inline()} files are written. Raft settings without a
  * key, and decimals beyond the ninth of a probability or factor, are lost. Equal scenarios give
  * equal texts.
@@ -60,7 +61,7 @@ public final class ScenarioWriter {
   }
 
   /** Returns the first error in the file of a scenario that a program has built. */
-  public static Optional<String> problem(ScenarioSpec scenario, ScenarioParser parser) {
+  public static Optional<String> problem(ScenarioSpec scenario, ScenarioReader parser) {
     try {
       parser.read(scenario.name(), write(scenario));
       return Optional.empty();
@@ -71,12 +72,12 @@ public final class ScenarioWriter {
 
   /** Formats a step on one line: {@code {at: 30s, crash: leader, for: 20s}}. */
   public static String step(Step step) {
-    return map(step).toString();
+    return map(step, true).toString();
   }
 
   /** Formats a step without its time: {@code {crash: m2, for: 20s}}. */
   public static String untimed(Step step) {
-    return rest(step, new FlowMap()).toString();
+    return rest(step, new FlowMap(), true).toString();
   }
 
   private String write() {
@@ -94,7 +95,7 @@ public final class ScenarioWriter {
     scenario.replay().ifPresent(plan -> line("replay", "true"));
     boolean standardEnd = scenario.endsNanos() == scenario.standardEndNanos();
     boolean ownEnd =
-        (!standardEnd || Provisos.hasOwnEnd(scenario)) && scenario.exercise().isEmpty();
+        (!standardEnd || ScenarioEnd.isFixed(scenario)) && scenario.exercise().isEmpty();
     if (ownEnd || scenario.replay().isPresent()) {
       line("ends", Durations.format(scenario.endsNanos()));
     }
@@ -122,16 +123,10 @@ public final class ScenarioWriter {
     scenario
         .swarm()
         .ifPresent(swarm ->
-            line(
-                scenario.orchestrator().isDefault() ? "swarm" : "random",
-                section(swarm, Provisos.RANDOM)));
-    scenario
-        .liveness()
-        .ifPresent(liveness -> line("liveness", section(liveness, Provisos.LIVENESS)));
+            line(scenario.orchestrator().isDefault() ? "swarm" : "random", swarm.toString()));
+    scenario.liveness().ifPresent(liveness -> line("liveness", liveness.toString()));
     text.append(new ExpectWriter(scenario.steps()).section(scenario));
-    scenario
-        .exercise()
-        .ifPresent(task -> text.append(ExerciseWriter.section(task, scenario.goals())));
+    scenario.exercise().ifPresent(task -> text.append(ExerciseWriter.section(task)));
     text.append(ExpectWriter.verdict(scenario.verdict()));
     if (!scenario.limits().equals(Limits.STANDARD)) {
       line("limits", "{events: " + scenario.limits().events() + "}");
@@ -147,14 +142,6 @@ public final class ScenarioWriter {
 
   private void line(String key, String yaml) {
     text.append(key).append(": ").append(yaml).append('\n');
-  }
-
-  /** Formats a plan whose {@code toString} is a mapping, with its proviso. */
-  private String section(Object plan, String name) {
-    String yaml = plan.toString();
-    return scenario.provisos().mayBeUntested(name)
-        ? yaml.substring(0, yaml.length() - 1) + ", " + Provisos.KEY + ": true}"
-        : yaml;
   }
 
   private void section(String key, FlowMap map) {
@@ -193,8 +180,10 @@ public final class ScenarioWriter {
       for (Step step : scenario.steps()) {
         text.append(ScenarioComments.format(comments.steps().getOrDefault(step, List.of()), "  "));
         Step spelled = step.doing(scenario.orchestrator().words().spelled(step.action()));
+        // The events of a replay do not say on which manager a command was typed.
         FlowMap keys =
-            map(spelled).unless(!scenario.provisos().mayBeUntested(step), Provisos.KEY, "true");
+            map(spelled, scenario.replay().isEmpty())
+                .unless(!step.mayBeUntested(), Expectations.MAY_BE_UNTESTED, "true");
         text.append("  - ").append(keys.wrapped(STEP_COLUMN)).append('\n');
       }
     }
@@ -211,14 +200,14 @@ public final class ScenarioWriter {
         .toString();
   }
 
-  private static FlowMap map(Step step) {
-    return rest(step, new FlowMap().duration("at", step.atNanos()));
+  private static FlowMap map(Step step, boolean namesAnyManager) {
+    return rest(step, new FlowMap().duration("at", step.atNanos()), namesAnyManager);
   }
 
-  private static FlowMap rest(Step step, FlowMap map) {
+  private static FlowMap rest(Step step, FlowMap map, boolean namesAnyManager) {
     step.when().ifPresent(when -> map.put("when", trigger(when)));
     map.text("id", step.id());
-    StepActionWriter.write(step.action(), map);
+    StepActionWriter.write(step.action(), map, namesAnyManager);
     return map.duration("for", step.forNanos()).unless(!step.mayFail(), "may-fail", "true");
   }
 }

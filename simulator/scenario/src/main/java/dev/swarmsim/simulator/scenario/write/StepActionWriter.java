@@ -12,10 +12,15 @@ import dev.swarmsim.simulator.text.Durations;
 final class StepActionWriter {
   private StepActionWriter() {}
 
-  /** Adds the keys of an action. */
-  static void write(Action action, FlowMap step) {
+  /**
+   * Adds the keys of an action.
+   *
+   * @param namesAnyManager whether a docker command has {@code on} even if any manager may run it.
+   *     Campaign results store the hash of such a text, so it must stay
+   */
+  static void write(Action action, FlowMap step, boolean namesAnyManager) {
     switch (action) {
-      case Action.Command command -> command(command, step);
+      case Action.Command command -> command(command, step, namesAnyManager);
       case Action.Explain(var subject, var shows) ->
           step.text("explain", subject).texts("shows", shows);
       case Action.Request request -> request(request, step);
@@ -31,10 +36,9 @@ final class StepActionWriter {
     }
   }
 
-  private static void command(Action.Command command, FlowMap step) {
-    // Earlier releases need "on" in a docker step, and stored files keep their text.
+  private static void command(Action.Command command, FlowMap step, boolean namesAnyManager) {
     boolean anyServer =
-        !(command instanceof Action.Docker) && command.on() == Target.Group.A_LIVE_MANAGER;
+        !(command.isDocker() && namesAnyManager) && command.on() == Target.Group.A_LIVE_MANAGER;
     step.unless(anyServer, "on", TargetText.of(command.on()))
         .text(command.program(), command.command())
         .texts("shows", command.shows())

@@ -127,8 +127,8 @@ final class CapabilityRefusalTest {
 
   private static void read(OrchestratorProfile orchestrator, String text) throws ScenarioException {
     var parser =
-        new ScenarioParser(
-            ScenarioParser.ofSyntax(orchestrator).dialects(),
+        new ScenarioReader(
+            ScenarioReader.ofSyntax(orchestrator).dialects(),
             file -> new OneManager(file, orchestrator));
     parser.read("test.yml", "scenario: 1\nname: test\n" + text + "\n");
   }

@@ -18,9 +18,9 @@ import static dev.swarmsim.simulator.scenario.read.ValueSchema.integer;
 import static dev.swarmsim.simulator.scenario.read.ValueSchema.pattern;
 import static dev.swarmsim.simulator.scenario.read.ValueSchema.words;
 
+import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Orchestrator;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.read.KeyTable.KeyRow;
 import java.util.List;
 import java.util.stream.Stream;
@@ -348,7 +348,7 @@ final class ScenarioKeys {
                       List.copyOf(OrchestratorProfile.KUBERNETES.randomCommands().keySet()))),
           optional("vary", VARIATION.value(), "parts of the scenario that are drawn for each seed"),
           optional(
-              Provisos.KEY,
+              Expectations.MAY_BE_UNTESTED,
               FLAG,
               "whether a campaign passes although one of the `commands` never succeeds, or no fault"
                   + " has an effect",

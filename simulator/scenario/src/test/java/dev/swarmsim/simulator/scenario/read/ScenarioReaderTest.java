@@ -12,6 +12,7 @@ import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Action.Direction;
 import dev.swarmsim.simulator.scenario.Behaviour;
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.DiskModel;
@@ -61,8 +62,8 @@ final class ScenarioReaderTest {
         scenario.steps().get(2));
     assertEquals(5, scenario.expect().checks().size());
     assertEquals(
-        "running(web) == 6 and leader == none", scenario.expect().at().get(0).that().text());
-    assertEquals(180 * SECOND, scenario.expect().eventually().get(0).afterNanos());
+        "running(web) == 6 and leader == none", first(scenario, Claim.Form.AT).that().text());
+    assertEquals(180 * SECOND, first(scenario, Claim.Form.EVENTUALLY).fromNanos());
     assertEquals(new ExpectedVerdict.Holds(), scenario.verdict());
   }
 
@@ -79,7 +80,7 @@ final class ScenarioReaderTest {
 
   @Test
   void errorTextMayHoldColonsCommasAndApostrophes() throws ScenarioException {
-    var rejected = (Action.Docker) read(ScenarioTexts.QUORUM_LOSS).steps().get(3).action();
+    var rejected = (Action.Command) read(ScenarioTexts.QUORUM_LOSS).steps().get(3).action();
 
     assertEquals(
         Optional.of(
@@ -153,7 +154,7 @@ final class ScenarioReaderTest {
                 "{at: 20s, on: n1, docker: 'swarm join --token $TOKEN m1:2377'}"));
 
     assertEquals(NodePlan.Part.SPARE, scenario.cluster().nodes().get(5).part());
-    var join = (Action.Docker) scenario.steps().get(1).action();
+    var join = (Action.Command) scenario.steps().get(1).action();
     assertEquals(
         "swarm join --token SWMTKN-1-$x m1:2377", join.commandWith(Map.of("TOKEN", "SWMTKN-1-$x")));
   }
@@ -336,12 +337,11 @@ final class ScenarioReaderTest {
                     - {after: loss, within: 20s, that: leader exists}
                 """);
 
-    Expectations expect = scenario.expect();
-    assertEquals(30 * SECOND, expect.always().get(0).fromNanos());
-    assertEquals(60 * SECOND, expect.always().get(0).toNanos());
-    assertEquals(Long.MAX_VALUE, expect.never().get(0).toNanos());
-    assertEquals(60 * SECOND, expect.at().get(0).timeNanos());
-    assertEquals(30 * SECOND, expect.eventually().get(0).afterNanos());
+    assertEquals(30 * SECOND, first(scenario, Claim.Form.ALWAYS).fromNanos());
+    assertEquals(60 * SECOND, first(scenario, Claim.Form.ALWAYS).toNanos());
+    assertEquals(Long.MAX_VALUE, first(scenario, Claim.Form.NEVER).toNanos());
+    assertEquals(60 * SECOND, first(scenario, Claim.Form.AT).fromNanos());
+    assertEquals(30 * SECOND, first(scenario, Claim.Form.EVENTUALLY).fromNanos());
   }
 
   @Test
@@ -357,5 +357,12 @@ final class ScenarioReaderTest {
 
   private static Target several(String... names) {
     return new Target.Several(List.of(names).stream().<Target>map(Target.Node::new).toList());
+  }
+
+  private static Claim first(ScenarioSpec scenario, Claim.Form form) {
+    return scenario.expect().claims().stream()
+        .filter(one -> one.form() == form)
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -17,11 +17,11 @@ import static dev.swarmsim.simulator.scenario.read.ValueSchema.integer;
 import static dev.swarmsim.simulator.scenario.read.ValueSchema.pattern;
 import static dev.swarmsim.simulator.scenario.read.ValueSchema.words;
 
+import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKey;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.FaultKind.Trait;
-import dev.swarmsim.simulator.scenario.Provisos;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.read.KeyTable.KeyRow;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue.ActionEntry;
@@ -77,7 +77,7 @@ final class StepKeys {
           "`false`");
   static final KeyRow MAY_BE_UNTESTED =
       optional(
-          Provisos.KEY,
+          Expectations.MAY_BE_UNTESTED,
           FLAG,
           "whether a run passes although it [has not tested"
               + " this](../reference/scenario.md#what-a-pass-has-tested)",

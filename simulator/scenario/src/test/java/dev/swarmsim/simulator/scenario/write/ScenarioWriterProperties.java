@@ -3,19 +3,23 @@ package dev.swarmsim.simulator.scenario.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.simulator.scenario.CheckNames;
+import dev.swarmsim.simulator.scenario.Dialect;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.RandomScenarios;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 
 final class ScenarioWriterProperties {
-  private static final ScenarioParser READER =
-      new ScenarioReader(CheckNames.SOME, command -> Optional.empty()).parser();
+  private static final ScenarioReader READER =
+      ScenarioReader.of(
+          new Dialect(CheckNames.SOME, command -> Optional.empty()),
+          OrchestratorProfile.SWARM,
+          OrchestratorProfile.KUBERNETES);
 
   @Property(tries = 1_000, seed = "20260102")
   @Tag("slow")

@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.swarmsim.simulator.scenario.CheckNames;
+import dev.swarmsim.simulator.scenario.Dialect;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.ScenarioTexts;
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 final class ScenarioWriterTest {
-  private static final ScenarioParser READER =
-      new ScenarioReader(CheckNames.SOME, command -> Optional.empty()).parser();
+  private static final ScenarioReader READER =
+      ScenarioReader.of(
+          new Dialect(CheckNames.SOME, command -> Optional.empty()),
+          OrchestratorProfile.SWARM,
+          OrchestratorProfile.KUBERNETES);
 
   @TestFactory
   Stream<DynamicTest> everyShippedScenarioRoundTrips() throws IOException {

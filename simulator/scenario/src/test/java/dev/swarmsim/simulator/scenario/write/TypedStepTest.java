@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.scenario.ClusterLayout;
+import dev.swarmsim.simulator.scenario.Dialect;
+import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.scenario.ScenarioReader;
 import dev.swarmsim.simulator.scenario.Step;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,7 +91,11 @@ class TypedStepTest {
         "docker ps"
       })
   void stepIsWrittenAsItIsTyped(String typed) throws ScenarioException {
-    var reader = new ScenarioReader(List.of(), line -> Optional.empty()).parser();
+    var reader =
+        ScenarioReader.of(
+            new Dialect(List.of(), line -> Optional.empty()),
+            OrchestratorProfile.SWARM,
+            OrchestratorProfile.KUBERNETES);
     ClusterLayout cluster =
         reader.read("", "{scenario: 1, name: a, cluster: {managers: 3, workers: 1}}").cluster();
 

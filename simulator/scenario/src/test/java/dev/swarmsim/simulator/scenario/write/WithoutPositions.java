@@ -1,12 +1,10 @@
 package dev.swarmsim.simulator.scenario.write;
 
+import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Expectations;
-import dev.swarmsim.simulator.scenario.Expectations.During;
-import dev.swarmsim.simulator.scenario.Expectations.Eventually;
-import dev.swarmsim.simulator.scenario.Expectations.Moment;
 import dev.swarmsim.simulator.scenario.Expectations.NamedCheck;
 import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
@@ -23,8 +21,7 @@ final class WithoutPositions {
     return scenario
         .exercise()
         .map(WithoutPositions::exercise)
-        .map(task ->
-            scenario.with(task, scenario.goals().stream().map(WithoutPositions::goal).toList()))
+        .map(scenario::with)
         .orElse(scenario)
         .but()
         .files(new ScenarioFiles(scenario.files().inline(), Optional.empty()))
@@ -48,9 +45,7 @@ final class WithoutPositions {
     return new Exercise(
         task.title(),
         task.startNanos(),
-        task.goals().stream()
-            .map(goal -> new Criterion(goal.text(), goal.condition(), goal.always(), 0))
-            .toList(),
+        task.goals().stream().map(WithoutPositions::goal).toList(),
         task.staysNanos(),
         task.hints(),
         task.cause(),
@@ -70,19 +65,15 @@ final class WithoutPositions {
                 step.forNanos(),
                 0,
                 step.mayFail(),
-                step.when()))
+                step.when(),
+                step.mayBeUntested()))
         .toList();
   }
 
   private static Expectations expect(Expectations expect) {
     return new Expectations(
         expect.checks().stream().map(check -> new NamedCheck(check.name(), 0)).toList(),
-        expect.always().stream().map(WithoutPositions::during).toList(),
-        expect.never().stream().map(WithoutPositions::during).toList(),
-        expect.at().stream().map(at -> new Moment(at.timeNanos(), at.that(), 0)).toList(),
-        expect.eventually().stream()
-            .map(when -> new Eventually(when.afterNanos(), when.withinNanos(), when.that(), 0))
-            .toList(),
+        expect.claims().stream().map(WithoutPositions::claim).toList(),
         expect.sometimes(),
         expect
             .history()
@@ -103,7 +94,16 @@ final class WithoutPositions {
         0);
   }
 
-  private static During during(During during) {
-    return new During(during.fromNanos(), during.toNanos(), during.that(), 0);
+  private static Claim claim(Claim one) {
+    return new Claim(
+        one.form(),
+        one.fromNanos(),
+        one.deadlineNanos(),
+        one.toNanos(),
+        one.that(),
+        0,
+        one.fromStep(),
+        one.toStep(),
+        one.mayBeUntested());
   }
 }

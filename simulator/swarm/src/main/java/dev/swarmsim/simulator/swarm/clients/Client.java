@@ -75,6 +75,7 @@ final class Client {
   void ended(ClientOperation operation, long detail) {
     current = Optional.empty();
     world
+        .infrastructure()
         .trace()
         .record(
             world.nowNanos(), "client " + number, ClientTraceWords.of(operation.outcome()), detail);

@@ -53,10 +53,6 @@ public final class Machine {
   private int port;
   private String address;
 
-  public Machine(NodePlan plan, SimDisk disk, ContainerRuntime containers, LocalNetworks networks) {
-    this(new SimMachine(plan, disk), containers, networks);
-  }
-
   public Machine(SimMachine host, ContainerRuntime containers, LocalNetworks networks) {
     this.host = host;
     this.containers = containers;
@@ -82,12 +78,6 @@ public final class Machine {
   /** Returns the current configuration, including any resize. */
   public NodePlan plan() {
     return host.plan();
-  }
-
-  /** Changes the resources; the agent reports them in its next dispatcher session. */
-  public void resize(NodePlan changed) {
-    host.resize(changed);
-    containers.platform().resize(changed);
   }
 
   /** Returns the host name, platform, version and plugins of an imported node. */
@@ -175,40 +165,9 @@ public final class Machine {
     return networks;
   }
 
-  /**
-   * Returns the trigger for crash points in this machine's manager.
-   *
-   * @deprecated use the fault {@code crash-at}
-   */
-  @Deprecated
-  public CrashPointTrigger crashPoint() {
-    return new CrashPointTrigger(host.crashTrigger());
-  }
-
   /** Returns the daemon's process; empty while none runs. */
   public Optional<SimProcess> daemon() {
     return host.process(DAEMON);
-  }
-
-  /**
-   * Returns the daemon's process under its former type.
-   *
-   * @deprecated use {@link #daemon}
-   */
-  @Deprecated
-  public Optional<DaemonProcess> process() {
-    return daemon().map(DaemonProcess::new);
-  }
-
-  /**
-   * Replaces the daemon's process.
-   *
-   * @deprecated faults start and end processes
-   */
-  @Deprecated
-  public void process(Optional<DaemonProcess> now) {
-    daemon().ifPresent(host::remove);
-    now.map(DaemonProcess::process).ifPresent(host::add);
   }
 
   /** Returns the saved swarm state; empty outside a swarm. */
@@ -280,10 +239,6 @@ public final class Machine {
 
   public boolean powered() {
     return host.powered();
-  }
-
-  public void powered(boolean now) {
-    host.powered(now);
   }
 
   public MachineState state() {

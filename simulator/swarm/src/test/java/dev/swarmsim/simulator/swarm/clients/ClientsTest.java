@@ -3,12 +3,12 @@ package dev.swarmsim.simulator.swarm.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.history.ClientOperation.Outcome;
 import dev.swarmsim.simulator.history.HistoryChecker;
 import dev.swarmsim.simulator.run.CheckResult;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -58,7 +58,7 @@ class ClientsTest {
 
   private static SwarmRun run(String text, long seed, List<ClientOperation> log) {
     var observer =
-        new ClusterObserver() {
+        new Observer() {
           @Override
           public void clientEnded(ClientOperation operation) {
             log.add(operation);
@@ -66,7 +66,7 @@ class ClientsTest {
         };
     return SwarmRun.of(
         read(text),
-        RunSettings.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT).watchedBy(observer));
+        RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT).watchedBy(observer));
   }
 
   private static CheckResult history(SwarmRun result) {

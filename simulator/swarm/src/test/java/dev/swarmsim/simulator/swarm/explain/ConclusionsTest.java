@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.cluster.Explainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.swarm.SwarmRun;
@@ -251,7 +251,7 @@ class ConclusionsTest {
             .formatted(cluster, String.join(", ", steps));
     SwarmRun.of(
         SwarmRun.PARSER.read("conclusions.yaml", text),
-        RunSettings.DEFAULT
+        RunOptions.DEFAULT
             .withWire(NetworkModel.Wire.DIRECT)
             .watchedBy(recorder)
             .until(130_000_000_000L));

@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.Explainer;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
 import dev.swarmsim.simulator.explain.ElectionHistory;
 import dev.swarmsim.simulator.explain.ElectionRecorder;
 import dev.swarmsim.simulator.explain.HistoryEvent;
 import dev.swarmsim.simulator.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.explain.TaskHistory;
+import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -225,7 +225,7 @@ class SwarmReasonsTest {
 
     SwarmRun plain =
         SwarmRun.of(
-            read(THREE_AND_THREE, steps), RunSettings.DEFAULT.withWire(NetworkModel.Wire.DIRECT));
+            read(THREE_AND_THREE, steps), RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT));
 
     assertEquals(plain.traceHash(), kept.traceHash());
   }
@@ -234,7 +234,7 @@ class SwarmReasonsTest {
   void runStoppedEarlyHasNoLaterEvents() {
     SwarmRun.of(
         read(THREE_AND_THREE, "  - {at: 30s, crash: m1}\n"),
-        RunSettings.DEFAULT
+        RunOptions.DEFAULT
             .withWire(NetworkModel.Wire.DIRECT)
             .watchedBy(explainer)
             .until(25_000_000_000L));
@@ -244,7 +244,7 @@ class SwarmReasonsTest {
 
   private SwarmRun run(String cluster, String steps) {
     var observer =
-        new ClusterObserver() {
+        new Observer() {
           @Override
           public void attached(SimCluster swarm) {
             reasons = SwarmCluster.of(swarm).reasons();
@@ -252,7 +252,7 @@ class SwarmReasonsTest {
         };
     return SwarmRun.of(
         read(cluster, steps),
-        RunSettings.DEFAULT
+        RunOptions.DEFAULT
             .withWire(NetworkModel.Wire.DIRECT)
             .watchedBy(explainer)
             .watchedBy(observer));

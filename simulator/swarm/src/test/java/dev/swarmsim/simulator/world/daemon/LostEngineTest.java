@@ -47,7 +47,7 @@ class LostEngineTest {
     Engine engine = swarm.stage().engine("m2").orElseThrow();
 
     swarm.stage().crash(List.of("m2"));
-    var pruned = engine.lifecycle().prune();
+    var pruned = engine.lifecycle().prune(_ -> true);
 
     assertTrue(pruned.isDone());
     var lost = assertThrows(CompletionException.class, pruned::join);

@@ -1,8 +1,9 @@
 package dev.swarmsim.simulator.world.manager;
 
-import dev.swarmsim.simulator.cluster.RunSettings;
-import dev.swarmsim.simulator.cluster.stage.SimStage;
+import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.NetworkModel;
+import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
 import dev.swarmsim.simulator.swarm.SwarmRun;
@@ -15,13 +16,13 @@ import org.snakeyaml.engine.v2.events.Event;
 final class SimulatedManagers implements ElectingGroup {
   private static final long WRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private final SimStage stage;
+  private final WorldStage stage;
 
   SimulatedManagers(int managers, String rules, long seed) {
     String text =
         "{scenario: 1, name: elections, cluster: {managers: %d}, settings: {election-rules: %s}, steps: []}"
             .formatted(managers, rules);
-    var options = RunSettings.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
+    var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
     try {
       stage = SwarmRun.open(SwarmRun.PARSER.read("elections", text), options);
     } catch (ScenarioException e) {
@@ -32,13 +33,13 @@ final class SimulatedManagers implements ElectingGroup {
   @Override
   public ElectingGroup apply(Event event, int manager) {
     String name = "m" + manager;
-    var faults = SwarmCluster.of(stage.cluster()).world().faults();
+    var faults = SwarmCluster.of(stage.cluster()).world().injectors();
     switch (event) {
-      case CRASH -> faults.crash(List.of(name));
+      case CRASH -> faults.power().crash(List.of(name), NodeFault.Losing.UNSYNCED);
       case RESTART -> faults.restart(List.of(name));
-      case ISOLATE -> faults.isolate(name, List.of(name), true, true);
+      case ISOLATE -> faults.links().isolate(name, List.of(name), true, true);
       case RECONNECT -> faults.heal(Optional.of(name));
-      case PAUSE -> faults.pause(List.of(name));
+      case PAUSE -> faults.processes().pause(List.of(name), Optional.empty());
       case STALL_DISK -> {
         var _ = faults.disks().stall(List.of(name));
       }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.run.Stage;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.world.Swarm;
 import java.util.List;
 import java.util.Optional;
@@ -229,7 +229,7 @@ class NetworkCommandsTest {
             "ingress overlay swarm",
             "none null local"),
         listed(swarm, "m1"));
-    Stage.Printed rejected =
+    WorldStage.Printed rejected =
         swarm.stage().docker("m1", "network create -d overlay ov", TimeUnit.MINUTES.toNanos(1));
     assertTrue(rejected.stderr().contains("The swarm does not have a leader."), rejected.stderr());
   }

@@ -1,15 +1,16 @@
-package dev.swarmsim.simulator.cluster.stage;
+package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
 import dev.swarmsim.simulator.cluster.ClusterEvents;
-import dev.swarmsim.simulator.cluster.ClusterObserver;
 import dev.swarmsim.simulator.cluster.ClusterSetup;
 import dev.swarmsim.simulator.cluster.ClusterView;
 import dev.swarmsim.simulator.cluster.EngineClient;
 import dev.swarmsim.simulator.cluster.Explainer;
 import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
-import dev.swarmsim.simulator.cluster.RunSettings;
 import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.stage.ClusterFormationException;
+import dev.swarmsim.simulator.cluster.stage.StageCommands;
+import dev.swarmsim.simulator.cluster.stage.Violations;
 import dev.swarmsim.simulator.cluster.steps.StageSteps;
 import dev.swarmsim.simulator.container.shell.Printed;
 import dev.swarmsim.simulator.engine.Engine;
@@ -17,8 +18,6 @@ import dev.swarmsim.simulator.machine.Bootstrap;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
-import dev.swarmsim.simulator.run.NodeView;
-import dev.swarmsim.simulator.run.Stage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Capability;
@@ -41,7 +40,14 @@ import java.util.concurrent.CompletableFuture;
  * lessons and the testkit all drive this class. Single-threaded: time passes only inside its
  * methods.
  */
-public final class SimStage implements Stage {
+public final class WorldStage {
+  /**
+   * Exit code and output of a command.
+   *
+   * @param exitCode 124 on timeout
+   */
+  public record Printed(int exitCode, String stdout, String stderr) {}
+
   private final SimCluster cluster;
   private final Infrastructure infrastructure;
   private final Explainer explainer;
@@ -49,8 +55,8 @@ public final class SimStage implements Stage {
   private final Violations violations = new Violations();
   private final List<Runnable> eventListeners = new ArrayList<>();
 
-  private SimStage(OrchestratorPlugin plugin, ClusterSetup setup) {
-    RunSettings settings = setup.settings();
+  private WorldStage(OrchestratorPlugin plugin, ClusterSetup setup) {
+    RunOptions settings = setup.settings();
     OrchestratorProfile orchestrator = plugin.profile();
     problem(setup.scenario())
         .ifPresent(problem -> {
@@ -74,7 +80,7 @@ public final class SimStage implements Stage {
     settings.observers().forEach(this::watchedBy);
   }
 
-  private static Optional<Explainer> explainer(RunSettings settings) {
+  private static Optional<Explainer> explainer(RunOptions settings) {
     return settings.observers().stream()
         .filter(Explainer.class::isInstance)
         .map(Explainer.class::cast)
@@ -101,17 +107,17 @@ public final class SimStage implements Stage {
    * @param beginsNanos start time, in virtual nanoseconds
    * @throws ClusterFormationException if the cluster does not form
    */
-  public static SimStage open(
-      OrchestratorPlugin plugin, ScenarioSpec scenario, RunSettings settings, long beginsNanos) {
+  public static WorldStage open(
+      OrchestratorPlugin plugin, ScenarioSpec scenario, RunOptions settings, long beginsNanos) {
     return off(plugin, scenario, scenario.cluster().nodes(), settings, beginsNanos).form();
   }
 
   /** Like {@link #open}, on the given machines, which are off until {@link #form} is called. */
-  public static SimStage off(
+  public static WorldStage off(
       OrchestratorPlugin plugin,
       ScenarioSpec scenario,
       List<NodePlan> machines,
-      RunSettings settings,
+      RunOptions settings,
       long beginsNanos) {
     return off(
         plugin,
@@ -119,8 +125,8 @@ public final class SimStage implements Stage {
             scenario, machines, settings, List.of(), true, beginsNanos, new ClusterEvents()));
   }
 
-  private static SimStage off(OrchestratorPlugin plugin, ClusterSetup setup) {
-    var stage = new SimStage(plugin, setup);
+  private static WorldStage off(OrchestratorPlugin plugin, ClusterSetup setup) {
+    var stage = new WorldStage(plugin, setup);
     stage.infrastructure.listen(
         new InfrastructureListener() {
           @Override
@@ -135,14 +141,14 @@ public final class SimStage implements Stage {
    * Creates the stage for a run, with its machines off. Only the checks that the scenario names
    * run, and the caller receives their failures from the {@link Infrastructure}.
    */
-  public static SimStage forRun(
-      OrchestratorPlugin plugin, ScenarioSpec scenario, RunSettings settings) {
+  public static WorldStage forRun(
+      OrchestratorPlugin plugin, ScenarioSpec scenario, RunOptions settings) {
     boolean explains =
         explainer(settings).isPresent()
             || scenario.exercise().isPresent()
             || scenario.steps().stream().anyMatch(step -> mayExplain(step.action()));
 
-    return new SimStage(
+    return new WorldStage(
         plugin,
         new ClusterSetup(
             scenario,
@@ -161,8 +167,8 @@ public final class SimStage implements Stage {
   }
 
   /** Like {@link #open}, but if the scenario names checks, only those run. */
-  public static SimStage forTest(
-      OrchestratorPlugin plugin, ScenarioSpec scenario, RunSettings settings) {
+  public static WorldStage forTest(
+      OrchestratorPlugin plugin, ScenarioSpec scenario, RunOptions settings) {
     var setup =
         new ClusterSetup(
             scenario,
@@ -184,7 +190,7 @@ public final class SimStage implements Stage {
    *
    * @throws ClusterFormationException if it does not
    */
-  public SimStage form() {
+  public WorldStage form() {
     infrastructure.queue().advanceTo(bootNanos());
     if (!scenario().settings().raft().quorumRule().equals(QuorumRule.MAJORITY)) {
       // An unsafe rule breaks a check as soon as the second manager joins, before a caller can
@@ -248,7 +254,7 @@ public final class SimStage implements Stage {
   }
 
   /** Adds an observer for all future events. */
-  public void watchedBy(ClusterObserver observer) {
+  public void watchedBy(Observer observer) {
     cluster.setup().events().add(observer);
   }
 
@@ -272,7 +278,7 @@ public final class SimStage implements Stage {
     return Math.max(0, beganNanos() - cluster.bootLeadNanos());
   }
 
-  @Override
+  /** Returns the current virtual time, in nanoseconds. */
   public long nowNanos() {
     return infrastructure.nowNanos();
   }
@@ -282,7 +288,7 @@ public final class SimStage implements Stage {
     return infrastructure.queue().instants().nextNanos();
   }
 
-  @Override
+  /** Advances to a virtual time, in nanoseconds. */
   public void runTo(long timeNanos) {
     while (nextNanos() <= timeNanos) {
       step();
@@ -290,6 +296,11 @@ public final class SimStage implements Stage {
     if (nowNanos() < timeNanos) {
       infrastructure.queue().advanceTo(timeNanos);
     }
+  }
+
+  /** Advances virtual time by a duration in nanoseconds. */
+  public void runFor(long nanos) {
+    runTo(nowNanos() + nanos);
   }
 
   /** Executes the next event, or advances to the time at which a watched fact changes by itself. */
@@ -362,12 +373,12 @@ public final class SimStage implements Stage {
     return own.equals(name) || names().contains(name) ? name : own;
   }
 
-  @Override
+  /** Runs a docker command, without the word {@code docker}; see {@link StageCommands#run}. */
   public Printed docker(String node, String line, long timeoutNanos) {
     return commands.run(EngineClient.NAME, node, line, timeoutNanos);
   }
 
-  @Override
+  /** Cuts the power of machines. */
   public void crash(List<String> nodes) {
     var _ =
         view()
@@ -376,14 +387,14 @@ public final class SimStage implements Stage {
             .crash(nodes.stream().map(this::nodeName).toList(), NodeFault.Losing.UNSYNCED);
   }
 
-  @Override
+  /** Starts machines that are off and daemons that are not running. */
   public void restart(List<String> nodes) {
     var _ = view().faults().restart(nodes.stream().map(this::nodeName).toList());
   }
 
   // ---- State
 
-  @Override
+  /** Returns the facts that conditions are evaluated against. */
   public Facts facts() {
     return cluster.facts();
   }
@@ -393,7 +404,7 @@ public final class SimStage implements Stage {
     return infrastructure.names();
   }
 
-  @Override
+  /** Returns the state of each node: managers, workers, spare machines. */
   public List<NodeView> nodes() {
     return names().stream().map(view()::node).toList();
   }

@@ -3,16 +3,15 @@ package dev.swarmsim.simulator.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.scenario.read.ScenarioParser;
+import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a file says about waiting steps and untested expectations is kept. */
-class ProvisosTest {
+class WrittenSettingsTest {
   private static ScenarioSpec read(String text) throws ScenarioException {
-    return ScenarioParser.ofSyntax(OrchestratorProfile.SWARM).read("test", text);
+    return ScenarioReader.ofSyntax(OrchestratorProfile.SWARM).read("test", text);
   }
 
   private static ScenarioSpec withSteps(String firstId, String rest) throws ScenarioException {
@@ -47,20 +46,5 @@ class ProvisosTest {
 
     assertTrue(text.contains(written), text);
     assertEquals(text, ScenarioWriter.write(read(text)));
-  }
-
-  @Test
-  void releasedRecordKeepsThem() throws ScenarioException {
-    ScenarioSpec spec =
-        withSteps(
-            "id: loss,",
-            """
-            expect:
-              eventually: [{after: back, within: 5s, that: writable}]
-              always: [{from: loss, to: back, that: writable, may-be-untested: true}]
-            """);
-
-    assertEquals(spec, Scenario.of(spec).toSpec());
-    assertEquals(spec, Scenario.of(spec).but().build().toSpec());
   }
 }

@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.scenario.LivenessPlan;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.scenario.Provisos;
+import dev.swarmsim.simulator.scenario.ScenarioEnd;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -47,7 +47,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
  * <p>The caller supplies the known checks and the validation of commands. The result depends on
  * nothing else but the text.
  */
-public final class ScenarioParser {
+public final class ScenarioReader {
   private static final List<String> KEYS =
       List.of(
           "scenario",
@@ -84,35 +84,40 @@ public final class ScenarioParser {
   private final ImportedCluster.Parser swarmFiles;
 
   /** Creates a parser that also opens swarm files, alone or as {@code cluster: {from: FILE}}. */
-  public ScenarioParser(Dialects dialects, ImportedCluster.Parser swarmFiles) {
+  public ScenarioReader(Dialects dialects, ImportedCluster.Parser swarmFiles) {
     this(dialects, false, swarmFiles);
   }
 
-  private ScenarioParser(
+  private ScenarioReader(
       Dialects dialects, boolean choicesMade, ImportedCluster.Parser swarmFiles) {
     this.swarmFiles = swarmFiles;
     this.dialects = dialects;
     this.choicesMade = choicesMade;
   }
 
-  /** Returns a parser for the steps of one orchestrator that accepts any command line. */
-  public static ScenarioParser ofSyntax(OrchestratorProfile orchestrator) {
-    var lenient =
+  /** Returns a reader for one orchestrator that accepts any command line, and knows no check. */
+  public static ScenarioReader ofSyntax(OrchestratorProfile orchestrator) {
+    return of(new Dialect(List.of(), _ -> Optional.empty()), orchestrator);
+  }
+
+  /** Returns a reader that opens no swarm files. The first orchestrator is the default. */
+  public static ScenarioReader of(Dialect dialect, OrchestratorProfile... orchestrators) {
+    var same =
         new Dialects() {
           @Override
           public List<OrchestratorProfile> profiles() {
-            return List.of(orchestrator);
+            return List.of(orchestrators);
           }
 
           @Override
-          public Dialect of(OrchestratorProfile same) {
-            return new Dialect(List.of(), line -> Optional.empty());
+          public Dialect of(OrchestratorProfile orchestrator) {
+            return dialect;
           }
         };
-    return new ScenarioParser(
-        lenient,
-        text -> {
-          throw new IllegalArgumentException("this parser opens no swarm files");
+    return new ScenarioReader(
+        same,
+        _ -> {
+          throw new IllegalArgumentException("this reader opens no swarm files");
         });
   }
 
@@ -120,8 +125,8 @@ public final class ScenarioParser {
    * Returns a reader for lock files, which record one seed's choices and may name services that
    * only other seeds create.
    */
-  public ScenarioParser ofChoicesMade() {
-    return new ScenarioParser(dialects, true, swarmFiles);
+  public ScenarioReader ofChoicesMade() {
+    return new ScenarioReader(dialects, true, swarmFiles);
   }
 
   public Dialects dialects() {
@@ -130,11 +135,6 @@ public final class ScenarioParser {
 
   public ImportedCluster.Parser swarmFiles() {
     return swarmFiles;
-  }
-
-  /** Returns a parser like this one, for other orchestrators and swarm files. */
-  public ScenarioParser with(Dialects others, ImportedCluster.Parser files) {
-    return new ScenarioParser(others, choicesMade, files);
   }
 
   /**
@@ -302,12 +302,6 @@ public final class ScenarioParser {
             .liveness(liveness)
             .limits(limits(top, problems))
             .expect(expect)
-            .provisos(
-                new Provisos(
-                    expectReader.stated(),
-                    stepsReader.optional(),
-                    swarmReader.optional(),
-                    Provisos.End.BY_TIME))
             .seen(expectReader.seen())
             .replay(expectReader.replay(top))
             .verdict(
@@ -407,11 +401,7 @@ public final class ScenarioParser {
     return scenario
         .but()
         .endsNanos(ends.orElse(standard))
-        .provisos(
-            scenario
-                .provisos()
-                .with(
-                    ends.equals(Optional.of(standard)) ? Provisos.End.FIXED : Provisos.End.BY_TIME))
+        .end(ends.equals(Optional.of(standard)) ? ScenarioEnd.FIXED : ScenarioEnd.BY_TIME)
         .build();
   }
 

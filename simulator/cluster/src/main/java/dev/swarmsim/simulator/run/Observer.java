@@ -1,15 +1,16 @@
-package dev.swarmsim.simulator.cluster;
+package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.raft.MemberId;
+import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.cluster.FaultInjected;
+import dev.swarmsim.simulator.cluster.OutageComparison;
+import dev.swarmsim.simulator.cluster.RunTable;
+import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.cluster.UntestedCheck;
 import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
-import dev.swarmsim.simulator.run.CheckResult;
-import dev.swarmsim.simulator.run.FaultBegan;
-import dev.swarmsim.simulator.run.FaultEnded;
-import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,15 +22,10 @@ import java.util.function.Consumer;
  * failure can be repeated with more observers attached. Explanations, recordings, reports, coverage
  * marks and client logs are all observers.
  */
-public interface ClusterObserver {
+public interface Observer {
   /** Returns whether it only needs {@link #recorded}; it then receives nothing else. */
   default boolean onlyRecords() {
     return false;
-  }
-
-  /** Returns whether it receives a costly event. By default it does if it overrides its method. */
-  default boolean reads(CostlyEvent event) {
-    return event.isOverriddenBy(getClass());
   }
 
   /** Called once, when it is added. The cluster may already be running. */
@@ -48,7 +44,7 @@ public interface ClusterObserver {
   /** Called when a flushed batch of messages reaches a machine. */
   default void delivered(long timeNanos, String from, String to) {}
 
-  /** Called when a Raft member starts or restarts; see {@link ClusterView#group}. */
+  /** Called when a Raft member starts or restarts; see {@code ClusterView.group}. */
   default void started(String group, MemberId member, RaftStart start) {}
 
   /** Called after a member's step, before its effects are executed. */

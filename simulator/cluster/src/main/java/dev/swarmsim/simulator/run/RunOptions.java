@@ -1,18 +1,19 @@
-package dev.swarmsim.simulator.cluster;
+package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.cluster.ClusterCheck;
+import dev.swarmsim.simulator.cluster.ClusterOption;
 import dev.swarmsim.simulator.machine.raft.RaftMembers;
-import dev.swarmsim.simulator.run.Reroll;
-import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * How a scenario is run or served. The supported {@code RunOptions} convert to it.
+ * How a scenario is run or served.
  *
  * @param seed the seed of all random streams; empty for the scenario's seed
  * @param wire the message transport; empty for the scenario's wire
@@ -24,19 +25,19 @@ import java.util.stream.Stream;
  * @param marks whether to count coverage marks even if the scenario expects none
  * @param reroll when to reseed the random streams; empty for never
  */
-public record RunSettings(
+public record RunOptions(
     OptionalLong seed,
     Optional<NetworkModel.Wire> wire,
     RaftMembers members,
     List<ClusterOption> options,
     Optional<Consumer<String>> trace,
-    List<ClusterObserver> observers,
+    List<Observer> observers,
     OptionalLong untilNanos,
     boolean marks,
     Optional<Reroll> reroll) {
   /** Runs the scenario as written, with the real Raft implementation. */
-  public static final RunSettings DEFAULT =
-      new RunSettings(
+  public static final RunOptions DEFAULT =
+      new RunOptions(
           OptionalLong.empty(),
           Optional.empty(),
           RaftNode::new,
@@ -47,14 +48,14 @@ public record RunSettings(
           false,
           Optional.empty());
 
-  public RunSettings {
+  public RunOptions {
     options = List.copyOf(options);
     observers = List.copyOf(observers);
   }
 
   /** Returns a copy with another seed. */
-  public RunSettings withSeed(long other) {
-    return new RunSettings(
+  public RunOptions withSeed(long other) {
+    return new RunOptions(
         OptionalLong.of(other),
         wire,
         members,
@@ -67,62 +68,70 @@ public record RunSettings(
   }
 
   /** Returns a copy with another wire. */
-  public RunSettings withWire(NetworkModel.Wire other) {
-    return new RunSettings(
+  public RunOptions withWire(NetworkModel.Wire other) {
+    return new RunOptions(
         seed, Optional.of(other), members, options, trace, observers, untilNanos, marks, reroll);
   }
 
   /** Returns a copy with another factory for Raft members. */
-  public RunSettings withMembers(RaftMembers other) {
-    return new RunSettings(seed, wire, other, options, trace, observers, untilNanos, marks, reroll);
+  public RunOptions withMembers(RaftMembers other) {
+    return new RunOptions(seed, wire, other, options, trace, observers, untilNanos, marks, reroll);
   }
 
   /** Returns a copy with an additional option. */
-  public RunSettings with(ClusterOption option) {
-    return new RunSettings(
+  public RunOptions with(ClusterOption option) {
+    return new RunOptions(
         seed, wire, members, plus(options, option), trace, observers, untilNanos, marks, reroll);
   }
 
+  /**
+   * Returns a copy with an additional check, which runs whichever checks the scenario names.
+   *
+   * @param check returns a new instance on each call
+   */
+  public RunOptions checkedBy(Supplier<? extends ClusterCheck> check) {
+    return with(new ClusterOption.AddedCheck(check));
+  }
+
   /** Returns a copy that sends trace lines to a consumer. */
-  public RunSettings withTrace(Consumer<String> lines) {
-    return new RunSettings(
+  public RunOptions withTrace(Consumer<String> lines) {
+    return new RunOptions(
         seed, wire, members, options, Optional.of(lines), observers, untilNanos, marks, reroll);
   }
 
   /** Returns a copy with an additional observer. */
-  public RunSettings watchedBy(ClusterObserver observer) {
-    return new RunSettings(
+  public RunOptions watchedBy(Observer observer) {
+    return new RunOptions(
         seed, wire, members, options, trace, plus(observers, observer), untilNanos, marks, reroll);
   }
 
   /** Returns a copy without observers and trace, for another run. */
-  public RunSettings unwatched() {
-    return new RunSettings(
+  public RunOptions unwatched() {
+    return new RunOptions(
         seed, wire, members, options, Optional.empty(), List.of(), untilNanos, marks, reroll);
   }
 
   /** Returns a copy that stops early. Later checks remain undecided. */
-  public RunSettings until(long timeNanos) {
-    return new RunSettings(
+  public RunOptions until(long timeNanos) {
+    return new RunOptions(
         seed, wire, members, options, trace, observers, OptionalLong.of(timeNanos), marks, reroll);
   }
 
   /** Returns a copy that counts coverage marks. */
-  public RunSettings countingMarks() {
-    return new RunSettings(
-        seed, wire, members, options, trace, observers, untilNanos, true, reroll);
+  public RunOptions countingMarks() {
+    return new RunOptions(seed, wire, members, options, trace, observers, untilNanos, true, reroll);
   }
 
   /** Returns a copy that reseeds the random streams. */
-  public RunSettings rerolled(Reroll other) {
-    return new RunSettings(
+  public RunOptions rerolled(Reroll other) {
+    return new RunOptions(
         seed, wire, members, options, trace, observers, untilNanos, marks, Optional.of(other));
   }
 
   /** Returns a copy with an observer that passes on each line of the run's log as it occurs. */
-  public RunSettings loggedTo(Consumer<RunLogLine> log) {
+  public RunOptions loggedTo(Consumer<RunLogLine> log) {
     return watchedBy(
-        new ClusterObserver() {
+        new Observer() {
           @Override
           public void logged(RunLogLine line) {
             log.accept(line);
