@@ -24,6 +24,7 @@
     <module>simulator</module>
     <module>raft-testkit</module>
     <module>server</module>
+    <module>sweep</module>
     <module>testkit</module>
     <module>cli</module>
     <module>scenarios</module>
@@ -135,7 +136,7 @@
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
-        <artifactId>swarmsim-cluster</artifactId>
+        <artifactId>swarmsim-run</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -170,12 +171,7 @@
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
-        <artifactId>swarmsim-world</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.swarmsim</groupId>
-        <artifactId>swarmsim-runner-core</artifactId>
+        <artifactId>swarmsim-swarm</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -185,7 +181,7 @@
       </dependency>
       <dependency>
         <groupId>dev.swarmsim</groupId>
-        <artifactId>swarmsim-operations</artifactId>
+        <artifactId>swarmsim-advice</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -201,6 +197,11 @@
       <dependency>
         <groupId>dev.swarmsim</groupId>
         <artifactId>swarmsim-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.swarmsim</groupId>
+        <artifactId>swarmsim-sweep</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -32,11 +32,11 @@
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-operations</artifactId>
+      <artifactId>swarmsim-advice</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-server</artifactId>
+      <artifactId>swarmsim-sweep</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

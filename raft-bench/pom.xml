@@ -15,7 +15,7 @@
   <description>Measures the Raft library beside five others. Only the profile "bench-raft" builds it.</description>
 
   <properties>
-    <swarmsim.module.name>dev.swarmsim.bench</swarmsim.module.name>
+    <swarmsim.module.name>dev.swarmsim.raftbench</swarmsim.module.name>
     <maven.install.skip>true</maven.install.skip>
     <!-- SOFAJRaft's version. Our library runs with its own class path. -->
     <protobuf.version>3.25.5</protobuf.version>

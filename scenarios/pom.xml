@@ -37,11 +37,6 @@
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-runner</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.swarmsim</groupId>
       <artifactId>swarmsim-testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -74,18 +69,19 @@
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-scenario</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-machine</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-kubernetes</artifactId></dependency>
-        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-cluster</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-run</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-kubectl</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-kube</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-engine</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-container</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-docker</artifactId></dependency>
-        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-world</artifactId></dependency>
-        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-runner-core</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-swarm</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-runner</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-report</artifactId></dependency>
-        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-operations</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-advice</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-lessons</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-server</artifactId></dependency>
+        <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-sweep</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-raft-testkit</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-testkit</artifactId></dependency>
         <dependency><groupId>dev.swarmsim</groupId><artifactId>swarmsim-cli</artifactId></dependency>

@@ -22,15 +22,14 @@
     <module>engine</module>
     <module>container</module>
     <module>docker</module>
-    <module>cluster</module>
+    <module>run</module>
     <module>swarm</module>
     <module>kubectl</module>
     <module>kube</module>
     <module>runner</module>
     <module>report</module>
-    <module>operations</module>
+    <module>advice</module>
     <module>lessons</module>
-    <module>all</module>
   </modules>
 
   <build>

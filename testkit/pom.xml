@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-server</artifactId>
+      <artifactId>swarmsim-sweep</artifactId>
     </dependency>
     <!-- Optional: users add jqwik for properties, and JUnit for scenario tests. -->
     <dependency>

@@ -29,7 +29,7 @@
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-cluster</artifactId>
+      <artifactId>swarmsim-run</artifactId>
     </dependency>
   </dependencies>
 </project>

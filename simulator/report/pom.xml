@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-runner-core</artifactId>
+      <artifactId>swarmsim-runner</artifactId>
     </dependency>
   </dependencies>
 

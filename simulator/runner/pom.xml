@@ -10,9 +10,9 @@
     <version>0.7.0</version>
   </parent>
 
-  <artifactId>swarmsim-runner-core</artifactId>
-  <name>swarmsim-runner-core</name>
-  <description>The table of orchestrators; a run and its verdict; campaigns, shrinking and replay.</description>
+  <artifactId>swarmsim-runner</artifactId>
+  <name>swarmsim-runner</name>
+  <description>Runs scenarios on Swarm and Kubernetes: verdicts, campaigns, shrinking, causes and recordings.</description>
 
   <properties>
     <swarmsim.module.name>dev.swarmsim.simulator.runner</swarmsim.module.name>
@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-world</artifactId>
+      <artifactId>swarmsim-swarm</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.swarmsim</groupId>

@@ -10,18 +10,18 @@
     <version>0.7.0</version>
   </parent>
 
-  <artifactId>swarmsim-world</artifactId>
-  <name>swarmsim-world</name>
-  <description>Docker Swarm on simulated machines: daemons, managers, checks, explanations and diagram. The artifact keeps its released name.</description>
+  <artifactId>swarmsim-swarm</artifactId>
+  <name>swarmsim-swarm</name>
+  <description>Docker Swarm on simulated machines: daemons, managers, checks, explanations and diagram.</description>
 
   <properties>
-    <swarmsim.module.name>dev.swarmsim.simulator.world</swarmsim.module.name>
+    <swarmsim.module.name>dev.swarmsim.simulator.swarm</swarmsim.module.name>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.swarmsim</groupId>
-      <artifactId>swarmsim-cluster</artifactId>
+      <artifactId>swarmsim-run</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -1,6 +1,2 @@
-/**
- * The simulator as a JavaScript module. {@link Exports} has its functions.
- *
- * <p>Internal: not a supported API.
- */
+/** The simulator as a JavaScript module. {@link Exports} has its functions. */
 package dev.swarmsim.browser;

@@ -4,7 +4,7 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.text.InertText;
-import dev.swarmsim.simulator.cluster.stage.ClusterFormationException;
+import dev.swarmsim.simulator.run.stage.ClusterFormationException;
 import dev.swarmsim.simulator.scenario.MissingCapabilityException;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;

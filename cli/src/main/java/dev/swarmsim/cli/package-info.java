@@ -7,6 +7,6 @@
  * dev.swarmsim.cli.command.CliCommand} explains how to add one. Commands run scenarios through
  * {@link dev.swarmsim.cli.command.Simulator}, and reach the terminal, environment and Ctrl-C
  * through {@link dev.swarmsim.cli.command.CliContext}, so tests can replace both. Results go to
- * standard output; progress and problems go to standard error. Internal: not a supported API.
+ * standard output; progress and problems go to standard error.
  */
 package dev.swarmsim.cli;

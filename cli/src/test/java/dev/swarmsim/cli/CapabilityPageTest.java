@@ -1,7 +1,7 @@
 package dev.swarmsim.cli;
 
 import dev.swarmsim.cli.command.CliContext;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
+import dev.swarmsim.simulator.base.stored.Checksum;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.record.TraceException;
 import dev.swarmsim.simulator.record.TraceFile;
-import dev.swarmsim.simulator.stored.Checksum;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.command.ExitCode;
-import dev.swarmsim.simulator.audit.AuditRule;
-import dev.swarmsim.simulator.audit.HarmRule;
+import dev.swarmsim.simulator.advice.audit.AuditRule;
+import dev.swarmsim.simulator.advice.audit.HarmRule;
+import dev.swarmsim.simulator.advice.kube.audit.KubeAuditRule;
+import dev.swarmsim.simulator.advice.swarm.audit.SwarmRule;
 import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.kube.audit.KubeAuditRule;
 import dev.swarmsim.simulator.kube.check.KubeRule;
 import dev.swarmsim.simulator.machine.check.RaftRule;
-import dev.swarmsim.simulator.swarm.audit.SwarmRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

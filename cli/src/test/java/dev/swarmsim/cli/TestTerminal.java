@@ -3,7 +3,7 @@ package dev.swarmsim.cli;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.text.LineFeedWriter;
-import dev.swarmsim.simulator.imported.HashKeys;
+import dev.swarmsim.simulator.engine.imported.HashKeys;
 import java.io.ByteArrayInputStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.LineFeedWriter;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

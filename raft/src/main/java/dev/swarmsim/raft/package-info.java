@@ -73,9 +73,5 @@
  *
  * <p>Sources: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (cited as
  * §n) and Ongaro's dissertation. E stands for {@link dev.swarmsim.raft.RaftConfig#electionTicks}.
- *
- * <p>Supported API: {@code Configuration}, {@code Effect}, {@code ElectionRules}, {@code Entry},
- * {@code FollowerStatus}, {@code LogPosition}, {@code Member}, {@code MemberId}, {@code
- * MembershipChange}, {@code RaftConfig}, {@code RaftConfigBuilder}. The other types are internal.
  */
 package dev.swarmsim.raft;

@@ -4,12 +4,11 @@ import dev.swarmsim.cli.report.StatusLog;
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.StoredState;
-import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.cluster.StoredState;
+import dev.swarmsim.simulator.run.terminal.TerminalLine;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
@@ -64,7 +63,7 @@ final class BrokenCluster {
     this.damage = damage;
     this.random = new SplittableRandom(seed);
     ScenarioSpec scenario = damage.scenario(seed);
-    stage = Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(seed).watchedBy(log), 0);
+    stage = WorldStage.open(scenario, RunOptions.DEFAULT.withSeed(seed).watchedBy(log), 0);
     stage
         .violations()
         .listen(violation -> {

@@ -2,7 +2,7 @@ package dev.swarmsim.advice;
 
 import static dev.swarmsim.advice.BrokenCluster.MINUTE;
 
-import dev.swarmsim.simulator.explain.ExplanationText;
+import dev.swarmsim.simulator.run.explain.ExplanationText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.swarmsim.advice;
 
 import static dev.swarmsim.advice.BrokenCluster.SECOND;
 
-import dev.swarmsim.simulator.cluster.QuorumTracker;
-import dev.swarmsim.simulator.cluster.quorum.Quorum;
-import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
+import dev.swarmsim.simulator.run.explainer.QuorumTracker;
+import dev.swarmsim.simulator.run.quorum.Quorum;
+import dev.swarmsim.simulator.run.terminal.TerminalLine;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
 import java.util.HashSet;

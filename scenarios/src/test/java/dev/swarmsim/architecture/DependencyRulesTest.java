@@ -5,7 +5,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -21,15 +20,16 @@ import org.junit.jupiter.api.Test;
 /** Checks the direction of imports, and the rules for cores. */
 class DependencyRulesTest {
   /**
-   * The manual shows these classes in the package {@code run}, beside the events that they pass on.
-   * Each counts for the package with which it works.
+   * These classes are in the package {@code run}, where the manual shows them, beside the events
+   * that they pass on. Each counts for the package with which it works.
    */
   private static final Map<String, String> LAYER_OF =
       Map.of(
-          "run.Observer", "dev.swarmsim.simulator.cluster",
-          "run.RunOptions", "dev.swarmsim.simulator.cluster",
-          "run.WorldStage", "dev.swarmsim.simulator.cluster.stage",
-          "run.ScenarioRunner", "dev.swarmsim.simulator.verdict");
+          "run.Observer", "dev.swarmsim.simulator.run.cluster",
+          "run.RunOptions", "dev.swarmsim.simulator.run.cluster",
+          "run.WorldStage", "dev.swarmsim.simulator.run.stage",
+          "run.RunProvider", "dev.swarmsim.simulator.run.orchestrators",
+          "run.ScenarioRunner", "dev.swarmsim.simulator.run.orchestrators");
 
   private static final SliceAssignment BY_PACKAGE =
       new SliceAssignment() {
@@ -37,8 +37,7 @@ class DependencyRulesTest {
         public SliceIdentifier getIdentifierOf(JavaClass one) {
           String name =
               one.getName().replaceFirst("\\$.*", "").replace("dev.swarmsim.simulator.", "");
-          return SliceIdentifier.of(
-              LAYER_OF.getOrDefault(name, one.getPackageName()) + " in " + module(one));
+          return SliceIdentifier.of(LAYER_OF.getOrDefault(name, one.getPackageName()));
         }
 
         @Override
@@ -48,14 +47,6 @@ class DependencyRulesTest {
       };
 
   private static JavaClasses classes;
-
-  /** Some released packages have their records in one module and their adapters in a higher one. */
-  private static String module(JavaClass one) {
-    return one.getSource()
-        .map(source ->
-            source.getUri().toString().replaceFirst("/dev/swarmsim/(?!.*/dev/swarmsim/).*", ""))
-        .orElse("");
-  }
 
   @BeforeAll
   static void read() {
@@ -74,28 +65,21 @@ class DependencyRulesTest {
   void machinesKnowNoOrchestrator() {
     noClasses()
         .that()
-        .resideInAnyPackage(
-            "dev.swarmsim.simulator.machine..",
-            "dev.swarmsim.simulator.net..",
-            "dev.swarmsim.simulator.disk..",
-            "dev.swarmsim.testkit.raft..")
+        .resideInAnyPackage("dev.swarmsim.simulator.machine..", "dev.swarmsim.testkit.raft..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
             "dev.swarmsim.scheduler..",
             "dev.swarmsim.simulator.engine..",
-            "dev.swarmsim.simulator.world..")
+            "dev.swarmsim.simulator.swarm..")
         .check(classes);
   }
 
   @Test
-  void clusterModuleKnowsNoOrchestrator() {
+  void runKnowsNoOrchestrator() {
     noClasses()
-        .that(
-            DescribedPredicate.describe(
-                "are in the module cluster",
-                one ->
-                    module(one).matches(".*/simulator/cluster/target/.*|.*/swarmsim-cluster-.*")))
+        .that()
+        .resideInAPackage("dev.swarmsim.simulator.run..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("dev.swarmsim.scheduler..", "dev.swarmsim.kubernetes..")
@@ -106,14 +90,16 @@ class DependencyRulesTest {
   void sharedAdviceKnowsNoOrchestrator() {
     noClasses()
         .that()
-        .resideInAPackage(
-            "dev.swarmsim.simulator.[advice|advisor|rehearsal|harm|data|plan|survive|maintenance|audit|drift]..")
+        .resideInAnyPackage(
+            "dev.swarmsim.simulator.advice",
+            "dev.swarmsim.simulator.advice.[advisor|rehearsal|harm|data|plan|survive|maintenance|audit|drift]..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
             "dev.swarmsim.scheduler..",
             "dev.swarmsim.kubernetes..",
-            "dev.swarmsim.simulator.[swarm|world|kube|kubectl]..")
+            "dev.swarmsim.simulator.[swarm|kube|kubectl]..",
+            "dev.swarmsim.simulator.advice.[swarm|kube]..")
         .check(classes);
   }
 
@@ -138,10 +124,11 @@ class DependencyRulesTest {
   void kubernetesRunsWithoutSwarmsWorld() {
     noClasses()
         .that()
-        .resideInAPackage("dev.swarmsim.simulator.kube..")
+        .resideInAnyPackage("dev.swarmsim.simulator.kube..", "dev.swarmsim.simulator.advice.kube..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("dev.swarmsim.simulator.world..", "dev.swarmsim.simulator.swarm..")
+        .resideInAnyPackage(
+            "dev.swarmsim.simulator.swarm..", "dev.swarmsim.simulator.advice.swarm..")
         .check(classes);
   }
 
@@ -205,7 +192,7 @@ class DependencyRulesTest {
   void serverImportsNeitherCliNorRaft() {
     noClasses()
         .that()
-        .resideInAPackage("dev.swarmsim.server..")
+        .resideInAnyPackage("dev.swarmsim.server..", "dev.swarmsim.sweep..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("dev.swarmsim.cli..", "dev.swarmsim.raft..")
@@ -252,8 +239,8 @@ class DependencyRulesTest {
             "dev.swarmsim.raft.host..",
             "dev.swarmsim.raft.kv..",
             "dev.swarmsim.raft.client..",
-            "dev.swarmsim.simulator.net..",
-            "dev.swarmsim.simulator.world..",
+            "dev.swarmsim.simulator.machine.net..",
+            "dev.swarmsim.simulator.swarm.world..",
             "dev.swarmsim.server.http..",
             "dev.swarmsim.cli.operate.remote..")
         .should()
@@ -299,14 +286,14 @@ class DependencyRulesTest {
 
   @Test
   void templateEngineHasNoClassCycle() {
-    var cycle = ClassCycles.largest(classes, "dev.swarmsim.simulator.template");
+    var cycle = ClassCycles.largest(classes, "dev.swarmsim.simulator.base.template");
 
     assertTrue(cycle.size() <= 1, cycle.toString());
   }
 
   @Test
   void noClassCycleInTheWorldIsLargerThan15() {
-    var cycle = ClassCycles.largest(classes, "dev.swarmsim.simulator.world");
+    var cycle = ClassCycles.largest(classes, "dev.swarmsim.simulator.swarm.world");
 
     assertTrue(cycle.size() <= 15, cycle.size() + " classes: " + cycle);
   }

@@ -24,7 +24,7 @@ final class PlugInRules {
   /** The table, and the code that compares the two orchestrators. */
   private static final Pattern MAY_ASK =
       Pattern.compile(
-          "dev\\.swarmsim\\.simulator\\.(orchestrators\\..*|compare\\..*|lesson\\.play\\.LessonStages.*)");
+          "dev\\.swarmsim\\.simulator\\.(run\\.orchestrators\\..*|report\\.compare\\..*|lessons\\.play\\.LessonStages.*)");
 
   /**
    * The code that belongs to one orchestrator. It may name that one. The testkit has an entrance
@@ -33,12 +33,12 @@ final class PlugInRules {
   private static final Pattern OWN =
       Pattern.compile(
           "dev\\.swarmsim\\.("
-              + "simulator\\.(swarm|world|check|kube|kubectl)\\..*|server\\.(swarm|kube)\\..*"
+              + "simulator\\.(advice\\.)?(swarm|check|kube|kubectl)\\..*|server\\.(swarm|kube)\\..*"
               + "|testkit\\.(SimulatedSwarm|Kubernetes(Builder|Arbitraries)).*|simulator\\.scenario\\.(Orchestrator|ClusterLayout).*)");
 
   private static final Pattern OF_ONE_ORCHESTRATOR =
       Pattern.compile(
-          "dev\\.swarmsim\\.simulator\\.(swarm\\.Swarm(Cluster|Plugin)|world\\.SimWorld|kube\\.KubeSoftware|kube\\.plugin\\..*)");
+          "dev\\.swarmsim\\.simulator\\.(swarm\\.Swarm(Cluster|Plugin)|swarm\\.world\\.SimWorld|kube\\.KubeSoftware|kube\\.plugin\\..*)");
 
   /** No code tests the class of a cluster or compares a profile, and shared code names neither. */
   static final ArchRule NO_CODE_ASKS =

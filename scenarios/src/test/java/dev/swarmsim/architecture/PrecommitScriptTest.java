@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code scripts/precommit} on empty modules, with scripts in the place of its tools. */
 class PrecommitScriptTest {
-  private static final String ENGINE = "simulator/engine/src/main/java/dev/swarmsim/simulator/";
+  private static final String ENGINE =
+      "simulator/engine/src/main/java/dev/swarmsim/simulator/engine/";
 
   @TempDir private Path root;
 

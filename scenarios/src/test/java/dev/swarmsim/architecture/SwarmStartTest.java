@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("every-sample")
 class SwarmStartTest {
   @Test
-  void runOfASwarmLoadsNoClassOfKubernetes() throws IOException, InterruptedException {
+  void runOfASwarmLoadsOnlyThePluginOfKubernetes() throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     Process process =
         new ProcessBuilder(
@@ -35,10 +35,12 @@ class SwarmStartTest {
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, process.waitFor());
     assertTrue(
-        output.contains(" dev.swarmsim.simulator.world.SimWorld "), "the JVM lists no classes");
+        output.contains(" dev.swarmsim.simulator.swarm.world.SimWorld "),
+        "the JVM lists no classes");
     assertEquals(
-        List.of(),
-        Pattern.compile(" dev\\.swarmsim\\.(kubernetes|simulator\\.kube|server\\.kube)\\.\\S+")
+        List.of(" dev.swarmsim.simulator.kube.plugin.KubePlugin"),
+        Pattern.compile(
+                " dev\\.swarmsim\\.(kubernetes|simulator\\.(advice\\.)?kube|server\\.kube)\\.\\S+")
             .matcher(output)
             .results()
             .map(MatchResult::group)

@@ -1,8 +1,8 @@
 package dev.swarmsim.plugin;
 
-import dev.swarmsim.simulator.cluster.ClusterSetup;
-import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
-import dev.swarmsim.simulator.cluster.SimCluster;
+import dev.swarmsim.simulator.run.cluster.ClusterSetup;
+import dev.swarmsim.simulator.run.cluster.OrchestratorPlugin;
+import dev.swarmsim.simulator.run.cluster.SimCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.util.List;
 import java.util.Map;

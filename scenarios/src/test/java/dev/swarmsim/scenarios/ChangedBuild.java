@@ -34,15 +34,16 @@ final class ChangedBuild {
           "simulator/container",
           "simulator/docker",
           "simulator/machine",
-          "simulator/cluster",
+          "simulator/run",
           "simulator/swarm",
           "simulator/kubectl",
           "simulator/kube",
           "simulator/runner",
           "simulator/report",
-          "simulator/operations",
+          "simulator/advice",
           "simulator/lessons",
           "server",
+          "sweep",
           "cli");
 
   private final List<Change> changes;

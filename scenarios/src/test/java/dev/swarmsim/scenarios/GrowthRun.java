@@ -1,11 +1,11 @@
 package dev.swarmsim.scenarios;
 
 import com.sun.management.ThreadMXBean;
-import dev.swarmsim.simulator.cluster.Explainer;
 import dev.swarmsim.simulator.report.ReportRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.explainer.Explainer;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;

@@ -8,7 +8,6 @@ import dev.swarmsim.cli.Swarmsim;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.scheduler.store.ObjectKind;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -108,7 +107,7 @@ cluster: {managers: 3, workers: 3000}
 network: {wire: direct}
 """);
 
-    WorldStage stage = Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(1), 0);
+    WorldStage stage = WorldStage.open(scenario, RunOptions.DEFAULT.withSeed(1), 0);
 
     assertEquals(
         3003,

@@ -10,7 +10,7 @@ import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.engine.imported.SwarmFile;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import java.io.IOException;
 import java.io.InputStream;

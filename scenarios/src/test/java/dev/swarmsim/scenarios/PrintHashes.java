@@ -11,8 +11,7 @@ import java.util.Locale;
 
 /**
  * Runs scenarios and prints a trace hash for each: a program for tests that need a fresh JVM, and
- * for {@code scripts/trace-hashes}, which runs this file with the jar of any checkout from 0.3.0
- * on. So it uses nothing but the supported API.
+ * for {@code scripts/trace-hashes}.
  */
 final class PrintHashes {
   private PrintHashes() {}

@@ -3,6 +3,7 @@ package dev.swarmsim.scenarios;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.base.stored.Build;
 import dev.swarmsim.simulator.record.LockHeader;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.record.RunRecorder;
@@ -15,7 +16,6 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.stored.Build;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,14 +2,14 @@ package dev.swarmsim.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.compare.KubernetesComparison;
-import dev.swarmsim.simulator.compare.SwarmInput;
-import dev.swarmsim.simulator.compare.Twin;
-import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.report.compare.KubernetesComparison;
+import dev.swarmsim.simulator.report.compare.SwarmInput;
+import dev.swarmsim.simulator.report.compare.Twin;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.runner.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.lessons.Course;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.runner.verdict.ExerciseAttack;
+import dev.swarmsim.simulator.runner.verdict.RunVerdict;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ExerciseAttack;
-import dev.swarmsim.simulator.verdict.RunVerdict;
 import dev.swarmsim.testkit.ScenarioTests;
 import java.nio.file.Path;
 import java.util.List;
@@ -265,7 +265,7 @@ class ShippedExercisesTest {
 
   @Tag("slow")
   @ParameterizedTest(name = "{0}")
-  @MethodSource("dev.swarmsim.simulator.lesson.Course#exercises")
+  @MethodSource("dev.swarmsim.simulator.lessons.Course#exercises")
   void noDamageCountsAsSolved(String name) {
     ScenarioSpec file = ScenarioTests.read(Path.of(name + ".yaml"));
 

@@ -1,10 +1,11 @@
 package dev.swarmsim.verdict;
 
-import dev.swarmsim.simulator.cluster.CommandEnd;
+import dev.swarmsim.simulator.run.CommandEnd;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.runner.verdict.ScenarioRun;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -13,7 +14,6 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.expression.Fact;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import dev.swarmsim.simulator.scenario.expression.Value;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -14,6 +14,6 @@
  * there is no second set of classes to keep in sync. JSON is a translation at the edge.
  *
  * <p>Behavior follows SwarmKit's source and recordings of a real swarm (dockerd 20.10.24). A class
- * that deliberately differs says so. Internal: not a supported API.
+ * that deliberately differs says so.
  */
 package dev.swarmsim.scheduler;

@@ -3,7 +3,7 @@ package dev.swarmsim.server;
 import dev.swarmsim.server.http.HttpHandler;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -14,6 +14,6 @@
  *
  * <p>This module makes no decisions about the swarm: all results come from the world's Engines. TLS
  * is its only authentication, so it listens on loopback by default, and the control port always
- * does. Internal: not a supported API.
+ * does.
  */
 package dev.swarmsim.server;

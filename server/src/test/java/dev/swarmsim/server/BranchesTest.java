@@ -7,10 +7,10 @@ import dev.swarmsim.server.journal.JournalReader;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.text.json.Json;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +91,7 @@ class BranchesTest {
         ServedSwarm.reader().read("busy", "scenario: 1\nname: busy\ncluster: {managers: 1}\n");
     try (var world =
         new LiveWorld(
-            Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(scenario.seed()), 0),
+            WorldStage.open(scenario, RunOptions.DEFAULT.withSeed(scenario.seed()), 0),
             1,
             true,
             new ThreadedHost())) {

@@ -1,8 +1,8 @@
 package dev.swarmsim.server;
 
 import dev.swarmsim.server.api.EngineApi;
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.archive.Tar;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.Tar;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.run.WorldStage.Printed;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -70,6 +70,6 @@ class LiveViolationTest {
     ScenarioSpec scenario =
         ServedSwarm.reader().read("broken", "scenario: 1\nname: broken\ncluster: {managers: 1}\n");
     RunOptions options = RunOptions.DEFAULT.with(new LeaderLoops(List.of()));
-    return new LiveWorld(Orchestrators.open(scenario, options, 0), 0, true, new ThreadedHost());
+    return new LiveWorld(WorldStage.open(scenario, options, 0), 0, true, new ThreadedHost());
   }
 }

@@ -3,7 +3,7 @@ package dev.swarmsim.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.server.sweep.Program;
-import dev.swarmsim.server.sweep.Sweep;
-import dev.swarmsim.server.sweep.SweepException;
-import dev.swarmsim.server.sweep.SweepResult;
-import dev.swarmsim.server.sweep.SweepSettings;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.StopRules;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.sweep.Program;
+import dev.swarmsim.sweep.Sweep;
+import dev.swarmsim.sweep.SweepException;
+import dev.swarmsim.sweep.SweepResult;
+import dev.swarmsim.sweep.SweepSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

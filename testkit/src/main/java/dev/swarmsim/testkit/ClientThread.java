@@ -1,7 +1,7 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.server.sweep.Program;
-import dev.swarmsim.server.sweep.SweepException;
+import dev.swarmsim.sweep.Program;
+import dev.swarmsim.sweep.SweepException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.OptionalInt;

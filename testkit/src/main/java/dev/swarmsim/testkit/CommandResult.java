@@ -1,8 +1,8 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.stage.StageCommands;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import java.util.Locale;
 

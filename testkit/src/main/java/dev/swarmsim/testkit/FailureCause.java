@@ -1,13 +1,13 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cause.FailureExplainer;
-import dev.swarmsim.simulator.cause.FailureExplanation;
-import dev.swarmsim.simulator.cluster.reason.FailureReason;
-import dev.swarmsim.simulator.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.reason.FailureReason;
+import dev.swarmsim.simulator.runner.cause.FailureExplainer;
+import dev.swarmsim.simulator.runner.cause.FailureExplanation;
+import dev.swarmsim.simulator.runner.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.Fault;

@@ -1,9 +1,9 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.server.saved.SecretFreeScenario;
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.text.Durations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.swarmsim.testkit;
 
-import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
+import static dev.swarmsim.simulator.base.text.Durations.SECOND_NANOS;
 
 import dev.swarmsim.simulator.machine.fault.PowerInjector;
 import dev.swarmsim.simulator.run.WorldStage;

@@ -1,8 +1,8 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.text.Durations;
 import dev.swarmsim.testkit.raft.TimedFault;
 import java.time.Duration;
 import java.util.ArrayList;

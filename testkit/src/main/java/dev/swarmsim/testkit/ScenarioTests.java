@@ -3,12 +3,12 @@ package dev.swarmsim.testkit;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.swarmsim.simulator.cause.FailureExplainer;
-import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.runner.cause.FailureExplainer;
+import dev.swarmsim.simulator.runner.cause.FailureExplanation;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.stage.StageCommands;
-import dev.swarmsim.simulator.cluster.steps.Ledger;
-import dev.swarmsim.simulator.cluster.steps.StepContext;
-import dev.swarmsim.simulator.cluster.steps.StepRunner;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.stage.StageCommands;
+import dev.swarmsim.simulator.run.steps.Ledger;
+import dev.swarmsim.simulator.run.steps.StepContext;
+import dev.swarmsim.simulator.run.steps.StepRunner;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.testkit.CommandResult.Outcome;

@@ -1,10 +1,10 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
-import dev.swarmsim.simulator.diagnosis.ReactionWait;
+import dev.swarmsim.simulator.base.time.Instants;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.evaluator.ClaimWatch;
+import dev.swarmsim.simulator.runner.diagnosis.ReactionWait;
 import dev.swarmsim.simulator.scenario.Claim;
-import dev.swarmsim.simulator.time.Instants;
 import java.util.List;
 import java.util.Optional;
 

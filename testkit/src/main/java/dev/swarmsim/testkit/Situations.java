@@ -1,12 +1,12 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.evaluator.ConditionWatch;
+import dev.swarmsim.simulator.runner.verdict.Marks;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.verdict.Marks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,14 +1,15 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
-import dev.swarmsim.simulator.cluster.evaluator.ConditionSubjects;
-import dev.swarmsim.simulator.cluster.steps.StageSteps;
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.evaluator.ClaimWatch;
+import dev.swarmsim.simulator.run.evaluator.ConditionSubjects;
+import dev.swarmsim.simulator.run.steps.StageSteps;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.ScenarioException;
@@ -19,7 +20,6 @@ import dev.swarmsim.simulator.scenario.expression.ExpressionException;
 import dev.swarmsim.simulator.scenario.expression.ExpressionParser;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import dev.swarmsim.simulator.scenario.read.Vocabularies;
-import dev.swarmsim.simulator.text.Durations;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;

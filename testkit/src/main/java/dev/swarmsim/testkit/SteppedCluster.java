@@ -1,12 +1,13 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.evaluator.ClaimWatch;
-import dev.swarmsim.simulator.cluster.stage.StageCommands;
-import dev.swarmsim.simulator.cluster.steps.StepVerdict;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.evaluator.ClaimWatch;
+import dev.swarmsim.simulator.run.stage.StageCommands;
+import dev.swarmsim.simulator.run.steps.StepVerdict;
+import dev.swarmsim.simulator.runner.verdict.Marks;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Fault;
@@ -18,8 +19,6 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.StoreFault;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import dev.swarmsim.simulator.scenario.expression.Condition;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.verdict.Marks;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -68,8 +67,7 @@ final class SteppedCluster {
     this.recording = new TestRecording(scenario, options);
     var marks = new Marks();
     RunOptions settings = driver.watching(options).watchedBy(recording).watchedBy(marks);
-    this.stage =
-        WorldStage.forTest(Orchestrators.plugin(scenario.orchestrator()), scenario, settings);
+    this.stage = WorldStage.forTest(scenario, settings);
     this.situations = Situations.of(stage, marks);
     this.steps = new TestSteps(stage, recording, situations);
     this.test = new CheckedStage(stage, driver, recording);

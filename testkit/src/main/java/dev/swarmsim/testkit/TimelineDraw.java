@@ -1,6 +1,7 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.generate.StepDraws;
+import dev.swarmsim.simulator.base.time.RandomStreams;
+import dev.swarmsim.simulator.runner.generate.StepDraws;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
@@ -12,7 +13,6 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
-import dev.swarmsim.simulator.time.RandomStreams;
 import dev.swarmsim.testkit.TimelineEntry.Moment;
 import dev.swarmsim.testkit.TimelineEntry.Origin;
 import dev.swarmsim.testkit.TimelineEntry.Role;

@@ -1,5 +1,6 @@
 package dev.swarmsim.testkit;
 
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ContainerFault;
@@ -7,7 +8,6 @@ import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
-import dev.swarmsim.simulator.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.generate.StepDraws;
+import dev.swarmsim.simulator.base.time.RandomStreams;
+import dev.swarmsim.simulator.runner.generate.StepDraws;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Capability;
@@ -14,7 +15,6 @@ import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.StoreFault;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
 import dev.swarmsim.simulator.scenario.Target;
-import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,7 +1,8 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.cluster.steps.StepVerdict;
+import dev.swarmsim.simulator.base.time.RandomStreams;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.steps.StepVerdict;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
@@ -12,7 +13,6 @@ import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.SwarmPlan;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.Template;
-import dev.swarmsim.simulator.time.RandomStreams;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

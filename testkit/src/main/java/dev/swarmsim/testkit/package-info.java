@@ -18,11 +18,5 @@
  *
  * <p>{@link Served} gives a test a {@link ServedCluster} for its own client, with {@link
  * ClientFaults} in between. {@link ClientSweep} tries each of them at each request.
- *
- * <p>Supported API: {@code ClientFaults}, {@code ClientSweep}, {@code CommandResult}, {@code
- * FaultSchedule}, {@code FaultTimeline}, {@code KubernetesArbitraries}, {@code KubernetesBuilder},
- * {@code ScenarioTests}, {@code Served}, {@code ServedCluster}, {@code SimulatedKubernetes}, {@code
- * SimulatedSwarm}, {@code SwarmArbitraries}, {@code SwarmBuilder}, {@code SwarmCampaign}, {@code
- * Timelines}. The other types are internal.
  */
 package dev.swarmsim.testkit;

@@ -4,11 +4,11 @@ import static java.time.Duration.ofMinutes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.cluster.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.evaluator.ConditionWatch;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import java.util.ArrayList;

@@ -7,7 +7,6 @@ import dev.swarmsim.raft.DurableState;
 import dev.swarmsim.raft.MemberId;
 import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.simulator.machine.raft.RaftMembers;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -101,7 +100,7 @@ class KubernetesArbitrariesProperties {
 
   private static Optional<String> errorOf(Action action) {
     WorldStage stage =
-        Orchestrators.open(SimulatedKubernetes.of(3, 1).scenario(), RunOptions.DEFAULT, 0);
+        WorldStage.open(SimulatedKubernetes.of(3, 1).scenario(), RunOptions.DEFAULT, 0);
     var fault = new FaultSchedule.Fault(Duration.ZERO, action, Duration.ofSeconds(1));
     return stage.actStrictly(fault.step("one", stage.nowNanos()));
   }

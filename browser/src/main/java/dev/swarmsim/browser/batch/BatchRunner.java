@@ -1,23 +1,22 @@
 package dev.swarmsim.browser.batch;
 
-import dev.swarmsim.simulator.cluster.stage.StageCommands;
-import dev.swarmsim.simulator.lesson.LessonLibrary;
-import dev.swarmsim.simulator.lesson.page.LessonJson;
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.lessons.LessonLibrary;
+import dev.swarmsim.simulator.lessons.page.LessonJson;
+import dev.swarmsim.simulator.lessons.play.LessonPlay;
+import dev.swarmsim.simulator.lessons.play.LessonRehearsal;
 import dev.swarmsim.simulator.machine.CommandClient;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.stage.StageCommands;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,7 +133,7 @@ public final class BatchRunner {
   }
 
   private String open(String scenario) throws ScenarioException {
-    opened = Optional.of(Orchestrators.open(parse(scenario), RunOptions.DEFAULT, 0));
+    opened = Optional.of(WorldStage.open(parse(scenario), RunOptions.DEFAULT, 0));
     steps = 0;
     return state(stage());
   }

@@ -1,7 +1,5 @@
 /**
  * Runs scenarios, lessons and commands without a page, so that tests can compare the compiled
  * simulator with the JVM. Start at {@link BatchRunner}.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.browser.batch;

@@ -6,7 +6,5 @@
  * change with {@link Patch}, {@link Addition}, {@link Cut} or {@link ClassRewrite}.
  *
  * <p>{@link ManualPages} writes the manual of the site.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.browser.compile;

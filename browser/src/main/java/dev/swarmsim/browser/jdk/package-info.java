@@ -22,7 +22,5 @@
  *   <li>Edge cases: an empty text past the end in {@code indexOf} and {@code substring}, the text
  *       of a reversed deque or list, and random numbers from a range that overflows.
  * </ul>
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.browser.jdk;

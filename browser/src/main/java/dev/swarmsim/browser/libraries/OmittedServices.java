@@ -1,6 +1,6 @@
 package dev.swarmsim.browser.libraries;
 
-import dev.swarmsim.simulator.net.NettyWiresProvider;
+import dev.swarmsim.simulator.machine.net.NettyWiresProvider;
 import org.teavm.classlib.ServiceLoaderFilter;
 
 /** Leaves out the Netty wires, so that every world runs on the direct wire. */

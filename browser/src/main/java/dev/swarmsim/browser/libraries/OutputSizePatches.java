@@ -1,7 +1,7 @@
 package dev.swarmsim.browser.libraries;
 
 import dev.swarmsim.browser.compile.Patch;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.swarmsim.browser.libraries;
 
-import dev.swarmsim.simulator.cluster.CostlyEvent;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.cluster.CostlyEvent;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -5,7 +5,5 @@
  * FilePatches} remove what a browser lacks, and {@link AccessorGenerator} replaces protobuf's
  * reflection. {@link ReflectedMembers}, {@link EmbeddedResources} and {@link OmittedServices}
  * select what is compiled in. {@link PortableMath} makes random delays equal in all browsers.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.browser.libraries;

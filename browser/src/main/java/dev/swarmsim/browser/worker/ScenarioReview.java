@@ -1,17 +1,17 @@
 package dev.swarmsim.browser.worker;
 
-import dev.swarmsim.simulator.generate.ScenarioGenerator;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.runner.generate.ScenarioGenerator;
+import dev.swarmsim.simulator.runner.verdict.RunVerdict;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
-import dev.swarmsim.simulator.text.VirtualTimes;
-import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,18 +6,18 @@ import dev.swarmsim.server.saved.SavedScenario;
 import dev.swarmsim.server.saved.SessionScenario;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.SessionWorld;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.machine.TraceHash;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,7 @@ record SharedRun(
   private static SharedRun play(String text, EventDigest digest, ScenarioReview review) {
     ScenarioSpec scenario =
         PlayedScenario.of(review.requireRunnable("the link", text), false).scenario();
-    WorldStage stage = Orchestrators.open(scenario, RunOptions.DEFAULT, 0);
+    WorldStage stage = WorldStage.open(scenario, RunOptions.DEFAULT, 0);
     var outcome = new LinkOutcome(stage);
     stage.watchedBy(digest);
     stage.scheduleScenario();

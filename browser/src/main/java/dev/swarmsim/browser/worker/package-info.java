@@ -3,7 +3,5 @@
  * dev.swarmsim.browser.worker.WorkerSession}, which {@code web/site/worker.js} calls. The routes
  * are the server's; only those for links and the editor are added here. All of it also runs on the
  * JVM.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.browser.worker;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.browser.worker.PageStandIn;
-import dev.swarmsim.simulator.lesson.page.LiveSite;
+import dev.swarmsim.simulator.lessons.page.LiveSite;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import java.io.IOException;

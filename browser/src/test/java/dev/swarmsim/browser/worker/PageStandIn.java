@@ -3,9 +3,9 @@ package dev.swarmsim.browser.worker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.lesson.page.LiveSite;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.lessons.page.LiveSite;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;

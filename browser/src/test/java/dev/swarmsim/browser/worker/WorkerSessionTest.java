@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.lesson.Course;
-import dev.swarmsim.simulator.lesson.Lesson;
-import dev.swarmsim.simulator.lesson.LessonLibrary;
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
+import dev.swarmsim.simulator.lessons.Course;
+import dev.swarmsim.simulator.lessons.Lesson;
+import dev.swarmsim.simulator.lessons.LessonLibrary;
+import dev.swarmsim.simulator.lessons.play.LessonPlay;
+import dev.swarmsim.simulator.lessons.play.LessonRehearsal;
 import dev.swarmsim.simulator.report.DiagramRecorder;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.ci;
 
-import dev.swarmsim.simulator.audit.Severity;
+import dev.swarmsim.simulator.advice.audit.Severity;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.ci;
 
-import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.base.stored.Build;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.util.Map;

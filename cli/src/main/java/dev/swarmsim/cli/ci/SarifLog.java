@@ -1,11 +1,11 @@
 package dev.swarmsim.cli.ci;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.audit.Severity;
-import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.text.Prose;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.advice.audit.Severity;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.stored.Build;
+import dev.swarmsim.simulator.base.text.Prose;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.command;
 
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import dev.swarmsim.simulator.scenario.FileText;
 import java.io.IOException;

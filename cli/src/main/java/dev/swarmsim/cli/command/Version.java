@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.command;
 
-import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.base.stored.Build;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,18 +1,18 @@
 package dev.swarmsim.cli.command;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.runner.subsets.QuorumExperiment;
+import dev.swarmsim.simulator.runner.subsets.SubsetExperiment;
+import dev.swarmsim.simulator.runner.verdict.ScenarioRun;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
-import dev.swarmsim.simulator.subsets.QuorumExperiment;
-import dev.swarmsim.simulator.subsets.SubsetExperiment;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ public final class WorldSimulator implements Simulator {
 
   @Override
   public WorldStage stage(ScenarioSpec scenario, long seed, Consumer<RunLogLine> log) {
-    return Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(seed).loggedTo(log), 0);
+    return WorldStage.open(scenario, RunOptions.DEFAULT.withSeed(seed).loggedTo(log), 0);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.debug;
 
 import dev.swarmsim.cli.command.CliContext;
-import dev.swarmsim.simulator.shrink.OrderedExecutor;
-import dev.swarmsim.simulator.shrink.ShrinkDeadline;
+import dev.swarmsim.simulator.runner.shrink.OrderedExecutor;
+import dev.swarmsim.simulator.runner.shrink.ShrinkDeadline;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.help;
 
 import dev.swarmsim.cli.input.BuiltInScenarios;
-import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.lessons.Course;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.help;
 
-import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.base.text.Suggestions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

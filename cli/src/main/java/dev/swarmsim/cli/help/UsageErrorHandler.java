@@ -2,8 +2,8 @@ package dev.swarmsim.cli.help;
 
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.text.InertText;
+import dev.swarmsim.simulator.base.text.Suggestions;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
-import dev.swarmsim.simulator.text.Suggestions;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.input;
 
-import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.base.text.Suggestions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

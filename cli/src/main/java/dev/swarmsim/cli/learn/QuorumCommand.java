@@ -8,7 +8,7 @@ import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.learn.quorum.QuorumNumbers;
 import dev.swarmsim.cli.learn.quorum.QuorumReport;
 import dev.swarmsim.cli.learn.quorum.SubsetResults;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;

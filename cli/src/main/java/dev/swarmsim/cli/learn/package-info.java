@@ -1,5 +1,5 @@
 /**
  * The commands under "Learn and teach" in the help: {@code demo}, {@code lesson}, {@code compare}
- * and {@code quorum}. Internal: not a supported API.
+ * and {@code quorum}.
  */
 package dev.swarmsim.cli.learn;

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.live;
 
 import dev.swarmsim.server.live.LiveWorld;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
-import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -16,7 +16,7 @@ import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

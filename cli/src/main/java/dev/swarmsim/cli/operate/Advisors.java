@@ -2,11 +2,11 @@ package dev.swarmsim.cli.operate;
 
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
-import dev.swarmsim.simulator.advisor.Advisor;
-import dev.swarmsim.simulator.kube.advisor.KubeAdvisor;
+import dev.swarmsim.simulator.advice.advisor.Advisor;
+import dev.swarmsim.simulator.advice.kube.advisor.KubeAdvisor;
+import dev.swarmsim.simulator.advice.swarm.advisor.SwarmAdvisor;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.swarm.advisor.SwarmAdvisor;
 import java.util.List;
 
 /** The table of advisors, one for each orchestrator with {@link Capability#ADVICE}. */

@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.operate;
 
-import dev.swarmsim.simulator.rehearsal.NodeInventory;
-import dev.swarmsim.simulator.survive.Losses;
+import dev.swarmsim.simulator.advice.rehearsal.NodeInventory;
+import dev.swarmsim.simulator.advice.survive.Losses;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;

@@ -4,7 +4,7 @@ import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.server.journal.PrivateFiles;
-import dev.swarmsim.simulator.stored.ReplacedFile;
+import dev.swarmsim.simulator.base.stored.ReplacedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.swarmsim.cli.output;
 
 import dev.swarmsim.cli.text.IoErrorText;
 import dev.swarmsim.cli.text.LineFeedWriter;
-import dev.swarmsim.simulator.stored.ReplacedFile;
+import dev.swarmsim.simulator.base.stored.ReplacedFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;

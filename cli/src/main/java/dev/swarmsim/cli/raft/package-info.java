@@ -1,5 +1,5 @@
 /**
  * The commands under "Real Raft" in the help: {@code raft-node}, {@code raft-client} and {@code
- * wal}. They use real sockets and files. Internal: not a supported API.
+ * wal}. They use real sockets and files.
  */
 package dev.swarmsim.cli.raft;

@@ -1,9 +1,9 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import dev.swarmsim.simulator.run.WorldChange.MachineState;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

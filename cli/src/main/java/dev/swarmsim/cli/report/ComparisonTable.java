@@ -1,10 +1,10 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.compare.ComparisonRow;
-import dev.swarmsim.simulator.compare.ComparisonSummary;
-import dev.swarmsim.simulator.compare.KubernetesComparison;
-import dev.swarmsim.simulator.text.VirtualTimes;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
+import dev.swarmsim.simulator.report.compare.ComparisonRow;
+import dev.swarmsim.simulator.report.compare.ComparisonSummary;
+import dev.swarmsim.simulator.report.compare.KubernetesComparison;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

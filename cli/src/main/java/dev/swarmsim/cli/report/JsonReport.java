@@ -2,14 +2,14 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.cause.FailureExplanation;
+import dev.swarmsim.simulator.base.stored.Build;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.runner.cause.FailureExplanation;
+import dev.swarmsim.simulator.runner.verdict.RunVerdict;
 import dev.swarmsim.simulator.scenario.Problem;
-import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.simulator.explain.ExplanationText;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunLogLine.Kind;
+import dev.swarmsim.simulator.run.explain.ExplanationText;
 import dev.swarmsim.simulator.scenario.ClusterWords;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.report;
 
+import dev.swarmsim.simulator.base.text.Prose;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.scenario.ClusterWords;
-import dev.swarmsim.simulator.text.Prose;
 import java.util.Optional;
 
 /** A group of log lines that report the same change for several nodes, or units of one workload. */

@@ -2,11 +2,11 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.InertText;
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.cluster.WorkloadStatus;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import dev.swarmsim.simulator.run.RunLogLine;
+import dev.swarmsim.simulator.run.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.function.Consumer;
 
 /**

@@ -2,7 +2,7 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.ci.Checkout;
 import dev.swarmsim.cli.ci.JUnitXml;
-import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.base.stored.Build;
 import java.util.List;
 
 /** Formats verdicts in a machine-readable format. */

@@ -1,18 +1,18 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.QuorumTracker;
-import dev.swarmsim.simulator.cluster.SimCluster;
-import dev.swarmsim.simulator.cluster.WorkloadStatus.Line;
-import dev.swarmsim.simulator.cluster.quorum.Quorum;
+import dev.swarmsim.simulator.base.text.Prose;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.run.cluster.SimCluster;
+import dev.swarmsim.simulator.run.cluster.WorkloadStatus.Line;
+import dev.swarmsim.simulator.run.explainer.QuorumTracker;
+import dev.swarmsim.simulator.run.quorum.Quorum;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.Fault;
-import dev.swarmsim.simulator.text.Prose;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

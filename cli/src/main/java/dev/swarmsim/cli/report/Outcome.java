@@ -1,11 +1,11 @@
 package dev.swarmsim.cli.report;
 
-import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.runner.cause.FailureExplanation;
+import dev.swarmsim.simulator.runner.verdict.RunVerdict;
 import dev.swarmsim.simulator.scenario.Problem;
-import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
 
 /** The outcome of one scenario file. */

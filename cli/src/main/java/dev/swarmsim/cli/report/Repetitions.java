@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.report;
 
+import dev.swarmsim.simulator.base.text.Prose;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.text.Prose;
-import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,10 +2,10 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.JsonOutput;
 import dev.swarmsim.cli.text.Seeds;
+import dev.swarmsim.simulator.base.stored.Build;
 import dev.swarmsim.simulator.record.Recording;
 import dev.swarmsim.simulator.run.RunResult;
-import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.verdict.RunVerdict;
+import dev.swarmsim.simulator.runner.verdict.RunVerdict;
 import java.util.List;
 
 /** Formats {@code result.json}, the result of a recorded run. */

@@ -1,10 +1,10 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.cluster.WorkloadStatus;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.function.Consumer;
 

@@ -1,19 +1,19 @@
 package dev.swarmsim.cli.report;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.ClusterView;
-import dev.swarmsim.simulator.cluster.QuorumTracker;
-import dev.swarmsim.simulator.cluster.SimCluster;
-import dev.swarmsim.simulator.cluster.WorkloadStatus;
-import dev.swarmsim.simulator.cluster.WorkloadStatus.Line;
-import dev.swarmsim.simulator.cluster.quorum.Quorum;
-import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.base.text.Prose;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldChange;
-import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.run.cluster.ClusterView;
+import dev.swarmsim.simulator.run.cluster.SimCluster;
+import dev.swarmsim.simulator.run.cluster.WorkloadStatus;
+import dev.swarmsim.simulator.run.cluster.WorkloadStatus.Line;
+import dev.swarmsim.simulator.run.explainer.QuorumTracker;
+import dev.swarmsim.simulator.run.quorum.Quorum;
+import dev.swarmsim.simulator.run.reason.FactReason;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;

@@ -2,14 +2,14 @@ package dev.swarmsim.cli.report;
 
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.Seeds;
-import dev.swarmsim.simulator.cluster.steps.FailureText;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import dev.swarmsim.simulator.docker.output.TabWriter;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.run.steps.FailureText;
+import dev.swarmsim.simulator.runner.verdict.RunVerdict;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Problem;
-import dev.swarmsim.simulator.text.VirtualTimes;
-import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;

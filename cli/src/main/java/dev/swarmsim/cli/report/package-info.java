@@ -3,6 +3,6 @@
  * dev.swarmsim.cli.report.LogPrinter} for the log of a run, {@link
  * dev.swarmsim.cli.report.TextReport} for its verdict, and {@link
  * dev.swarmsim.cli.report.CampaignReport} for campaigns. The HTML report is rendered by the
- * simulator's runner module. Internal: not a supported API.
+ * simulator's runner module.
  */
 package dev.swarmsim.cli.report;

@@ -5,11 +5,11 @@ import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.runner.subsets.QuorumExperiment;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
-import dev.swarmsim.simulator.subsets.QuorumExperiment;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.text;
 
-import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.stored.Build;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 
 /** Formats JSON output with two-space indentation and line feeds. */
 public final class JsonOutput {
@@ -20,6 +20,6 @@ public final class JsonOutput {
 
   /** Returns the object as text, without a trailing line feed. */
   public static String text(JsonObject object) {
-    return dev.swarmsim.simulator.text.json.Json.pretty(object.build(), "  ");
+    return dev.swarmsim.simulator.base.text.json.Json.pretty(object.build(), "  ");
   }
 }

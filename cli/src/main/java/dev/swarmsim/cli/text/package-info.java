@@ -1,6 +1,5 @@
 /**
  * Text utilities that the commands share: colours ({@link dev.swarmsim.cli.text.Paint}), durations,
- * seeds, line endings and JSON. Report layout is in {@code dev.swarmsim.cli.report}. Internal: not
- * a supported API.
+ * seeds, line endings and JSON. Report layout is in {@code dev.swarmsim.cli.report}.
  */
 package dev.swarmsim.cli.text;

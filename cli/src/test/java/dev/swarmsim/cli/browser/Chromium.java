@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.browser;
 
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
-import dev.swarmsim.simulator.lesson.Lesson;
-import dev.swarmsim.simulator.lesson.LessonLibrary;
-import dev.swarmsim.simulator.lesson.LessonReader;
-import dev.swarmsim.simulator.lesson.page.CoursePage;
-import dev.swarmsim.simulator.lesson.page.LessonPage;
-import dev.swarmsim.simulator.lesson.play.LessonRehearsal;
+import dev.swarmsim.simulator.lessons.Lesson;
+import dev.swarmsim.simulator.lessons.LessonLibrary;
+import dev.swarmsim.simulator.lessons.LessonReader;
+import dev.swarmsim.simulator.lessons.page.CoursePage;
+import dev.swarmsim.simulator.lessons.page.LessonPage;
+import dev.swarmsim.simulator.lessons.play.LessonRehearsal;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package dev.swarmsim.cli.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

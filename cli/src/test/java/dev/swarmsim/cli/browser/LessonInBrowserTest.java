@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.lesson.Course;
-import dev.swarmsim.simulator.lesson.LessonStep;
-import dev.swarmsim.simulator.lesson.Pointer;
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.lesson.play.StepResult;
+import dev.swarmsim.simulator.lessons.Course;
+import dev.swarmsim.simulator.lessons.LessonStep;
+import dev.swarmsim.simulator.lessons.Pointer;
+import dev.swarmsim.simulator.lessons.play.LessonPlay;
+import dev.swarmsim.simulator.lessons.play.StepResult;
 import dev.swarmsim.simulator.scenario.write.TypedStep;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.compare.KubernetesPhase;
+import dev.swarmsim.simulator.report.compare.KubernetesPhase;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.ArrayList;
 import java.util.List;

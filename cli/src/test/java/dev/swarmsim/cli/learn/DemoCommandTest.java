@@ -8,7 +8,7 @@ import dev.swarmsim.cli.Swarmsim;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.WorldSimulator;
-import dev.swarmsim.simulator.lesson.Course;
+import dev.swarmsim.simulator.lessons.Course;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;

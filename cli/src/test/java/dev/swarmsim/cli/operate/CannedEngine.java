@@ -1,14 +1,14 @@
 package dev.swarmsim.cli.operate;
 
 import dev.swarmsim.scheduler.model.StoreSnapshot;
-import dev.swarmsim.simulator.json.ClusterJson;
-import dev.swarmsim.simulator.json.ConfigJson;
-import dev.swarmsim.simulator.json.NetworkJson;
-import dev.swarmsim.simulator.json.NodeJson;
-import dev.swarmsim.simulator.json.SecretJson;
-import dev.swarmsim.simulator.json.ServiceJson;
-import dev.swarmsim.simulator.json.TaskJson;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.engine.json.ClusterJson;
+import dev.swarmsim.simulator.engine.json.ConfigJson;
+import dev.swarmsim.simulator.engine.json.NetworkJson;
+import dev.swarmsim.simulator.engine.json.NodeJson;
+import dev.swarmsim.simulator.engine.json.SecretJson;
+import dev.swarmsim.simulator.engine.json.ServiceJson;
+import dev.swarmsim.simulator.engine.json.TaskJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

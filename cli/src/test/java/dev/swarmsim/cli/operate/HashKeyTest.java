@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.ExitCode;
-import dev.swarmsim.simulator.imported.HashKeys;
-import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.engine.imported.HashKeys;
+import dev.swarmsim.simulator.engine.imported.SwarmFile;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The command around {@code OutageScenario}, which has its own tests. */
 class ImportEventsTest {
   private static final Path OUTAGES =
-      Path.of("../simulator/operations/src/test/resources/outages").toAbsolutePath();
+      Path.of("../simulator/advice/src/test/resources/outages").toAbsolutePath();
 
   @TempDir private Path home;
 

@@ -7,8 +7,7 @@ import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.simulator.imported.SwarmFile;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.engine.imported.SwarmFile;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -18,8 +17,8 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
-import dev.swarmsim.simulator.world.SimWorld;
-import dev.swarmsim.simulator.world.WorldCapture;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.WorldCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +80,7 @@ final class ImportFixtures {
   }
 
   static WorldStage open(ScenarioSpec scenario) {
-    return Orchestrators.open(scenario, RunOptions.DEFAULT, 0);
+    return WorldStage.open(scenario, RunOptions.DEFAULT, 0);
   }
 
   /** Opens a swarm file with the files and settings of another scenario. */

@@ -2,9 +2,9 @@ package dev.swarmsim.cli.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.explain.ExplanationText;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunLogLine.Kind;
+import dev.swarmsim.simulator.run.explain.ExplanationText;
 import dev.swarmsim.simulator.scenario.ClusterWords;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import java.util.ArrayList;

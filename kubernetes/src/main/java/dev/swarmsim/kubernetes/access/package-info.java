@@ -6,6 +6,6 @@
  * and {@link DefaultRoles} are the roles that every cluster has.
  *
  * <p>This is a model of permissions and no protection: a client without a token is an
- * administrator, as are the cluster's own components. Internal: not a supported API.
+ * administrator, as are the cluster's own components.
  */
 package dev.swarmsim.kubernetes.access;

@@ -6,6 +6,6 @@
  * {@link ObjectCache}.
  *
  * <p>{@link ApiClient} and {@link Timers} are all that a component knows of its surroundings; the
- * simulator implements them. Internal: not a supported API.
+ * simulator implements them.
  */
 package dev.swarmsim.kubernetes.api;

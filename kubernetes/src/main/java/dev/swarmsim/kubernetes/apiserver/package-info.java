@@ -7,6 +7,6 @@
  * Scales}. {@link ObjectLists} reads, and {@link InitialObjects} is what a new cluster has.
  *
  * <p>Its callers authorize a request, with the package {@code access}. There is no limit on the
- * rate of requests. Internal: not a supported API.
+ * rate of requests.
  */
 package dev.swarmsim.kubernetes.apiserver;

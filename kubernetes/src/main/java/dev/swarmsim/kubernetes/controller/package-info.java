@@ -24,7 +24,5 @@
  *       {@link BudgetController}, {@link NamespaceDefaults}. {@link LiveReads} confirms what their
  *       cache says.
  * </ul>
- *
- * Internal: not a supported API.
  */
 package dev.swarmsim.kubernetes.controller;

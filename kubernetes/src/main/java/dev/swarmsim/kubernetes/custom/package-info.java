@@ -4,7 +4,5 @@
  *
  * <p>All of them are stored as the one kind {@code CUSTOM}. Rules in CEL and conversion webhooks
  * are not simulated.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.kubernetes.custom;

@@ -6,7 +6,6 @@
  * each member has a {@link DatabaseFile} with a quota. The {@link MemberTable} has the members, and
  * the rules for each {@link MemberChange}.
  *
- * <p>Replication is the Raft library's, in the simulator's {@code kube} module. Internal: not a
- * supported API.
+ * <p>Replication is the Raft library's, in the simulator's {@code kube} module.
  */
 package dev.swarmsim.kubernetes.etcd;

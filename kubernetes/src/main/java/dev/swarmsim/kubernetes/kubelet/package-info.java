@@ -17,6 +17,6 @@
  * </ul>
  *
  * <p>Containers are reached only through {@link PodRuntime}. There are no evictions for lack of
- * disk. Internal: not a supported API.
+ * disk.
  */
 package dev.swarmsim.kubernetes.kubelet;

@@ -6,6 +6,6 @@
  * Selector}, {@link Quantity}, {@link Times} and {@link CronSchedule} read the small languages in
  * its fields.
  *
- * <p>The package knows no kinds and no schema. Internal: not a supported API.
+ * <p>The package knows no kinds and no schema.
  */
 package dev.swarmsim.kubernetes.object;

@@ -7,6 +7,6 @@
  *
  * <p>Defaults and messages are those of Kubernetes 1.34. The checks cover what the simulation
  * depends on and what people get wrong, plus every required field and list of values in the schema.
- * Kubernetes has more. Internal: not a supported API.
+ * Kubernetes has more.
  */
 package dev.swarmsim.kubernetes.rules;

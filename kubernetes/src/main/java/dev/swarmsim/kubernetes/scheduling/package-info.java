@@ -11,6 +11,6 @@
  * without a run.
  *
  * <p>Filters, weights and texts are those of the default profile. Nodes report no images, so there
- * is no score for having the image. Internal: not a supported API.
+ * is no score for having the image.
  */
 package dev.swarmsim.kubernetes.scheduling;

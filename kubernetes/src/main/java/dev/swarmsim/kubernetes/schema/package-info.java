@@ -6,6 +6,6 @@
  * read requests into the normal form, {@link TreeEncoder} writes responses, and {@link OpenApi}
  * describes both to clients.
  *
- * <p>Defaults and validation are in {@code rules}. Internal: not a supported API.
+ * <p>Defaults and validation are in {@code rules}.
  */
 package dev.swarmsim.kubernetes.schema;

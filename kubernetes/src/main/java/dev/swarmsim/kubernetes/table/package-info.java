@@ -2,6 +2,6 @@
  * The columns of {@code kubectl get}, which are the server's work.
  *
  * <p>{@link KindColumns} has the columns of every kind, and {@link PodSummary} those of a pod that
- * need a computation. Internal: not a supported API.
+ * need a computation.
  */
 package dev.swarmsim.kubernetes.table;

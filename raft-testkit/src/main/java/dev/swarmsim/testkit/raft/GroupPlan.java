@@ -1,10 +1,10 @@
 package dev.swarmsim.testkit.raft;
 
 import com.google.protobuf.ByteString;
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.time.RandomStreams;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.scenario.Fault;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.host.RaftServerOptions;
 import dev.swarmsim.raft.host.Storage;
 import dev.swarmsim.raft.storage.HeapDisk;
-import dev.swarmsim.simulator.time.RandomStreams;
+import dev.swarmsim.simulator.base.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.swarmsim.testkit.raft;
 
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.Action;
-import dev.swarmsim.simulator.text.Durations;
 import java.time.Duration;
 
 /**

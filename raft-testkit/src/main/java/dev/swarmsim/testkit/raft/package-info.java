@@ -9,7 +9,5 @@
  * reduces a plan that fails. {@code GroupOperator} changes members and leaders, and {@code
  * RetainedBytes}, {@code SessionLog} and {@code CatchUpCheck} check memory, sessions and transfers.
  * {@code GroupSettings} has the library's settings.
- *
- * <p>Supported API: all public types.
  */
 package dev.swarmsim.testkit.raft;

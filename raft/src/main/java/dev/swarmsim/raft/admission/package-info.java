@@ -7,7 +7,5 @@
  * in an {@link dev.swarmsim.raft.admission.Introduction}. Start at {@link
  * dev.swarmsim.raft.admission.PendingAdmission}, which has the rules. Nothing here performs I/O;
  * {@code AdmissionGate} in the package {@code host} does that.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.raft.admission;

@@ -161,7 +161,7 @@ public final class RaftClient implements AutoCloseable {
       return this;
     }
 
-    /** Speaks another protocol. Internal: not a supported API. */
+    /** Speaks another protocol. */
     public Builder protocol(ClientProtocol other) {
       protocol = other;
       return this;

@@ -111,7 +111,7 @@ public final class RaftService implements AutoCloseable {
   }
 
   /**
-   * Serves another protocol on a member. Internal: not a supported API.
+   * Serves another protocol on a member.
    *
    * @param closed the result of a request that ends a session
    */
@@ -124,7 +124,7 @@ public final class RaftService implements AutoCloseable {
     return serve(server, address, protocol, (request, hasRoom) -> executor.apply(request), closed);
   }
 
-  /** Like {@code openWith}, with queries that wait for room. Internal: not a supported API. */
+  /** Like {@code openWith}, with queries that wait for room. */
   public static RaftService serve(
       RaftServer server,
       String address,
@@ -146,7 +146,7 @@ public final class RaftService implements AutoCloseable {
         new ConnectionBudget(options.maxClientBytes(), options.maxClientConnections()));
   }
 
-  /** Serves another protocol, without ending sessions. Internal: not a supported API. */
+  /** Serves another protocol, without ending sessions. */
   public static RaftService openWith(
       Wiring wiring,
       String address,

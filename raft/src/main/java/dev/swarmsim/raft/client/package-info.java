@@ -6,8 +6,5 @@
  * session. A {@link dev.swarmsim.raft.client.ClientProtocol} encodes requests and responses. Both
  * ends run on a {@link dev.swarmsim.raft.transport.Wiring}, and so also with TLS and in a
  * simulation.
- *
- * <p>Supported API: {@code RaftClient}, {@code RaftClientException}, {@code RaftService}. The other
- * types are internal.
  */
 package dev.swarmsim.raft.client;

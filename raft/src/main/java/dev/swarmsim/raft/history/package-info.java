@@ -18,7 +18,5 @@
  * operations linearized so far. It is skipped if it was visited before, or differs from a visited
  * one only by using more operations without a response. Sources: Wing and Gong, "Testing and
  * Verifying Concurrent Objects"; Lowe, "Testing for Linearizability" (just-in-time linearization).
- *
- * <p>Supported API: {@code Model}. The other types are internal.
  */
 package dev.swarmsim.raft.history;

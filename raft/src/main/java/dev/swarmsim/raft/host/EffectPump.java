@@ -46,8 +46,6 @@ public final class EffectPump {
     /**
      * Returns whether a leader sends the messages of a batch before it syncs that batch, as the
      * server of etcd does. Messages from during the sync still wait.
-     *
-     * <p>Internal: not a supported API.
      */
     default boolean leaderSendsFirst() {
       return false;

@@ -95,10 +95,7 @@ public final class RaftServer implements AutoCloseable {
     return server;
   }
 
-  /**
-   * Starts a member in a simulation. Call it on the event loop, where listening takes no time.
-   * Internal: not a supported API.
-   */
+  /** Starts a member in a simulation. Call it on the event loop, where listening takes no time. */
   public static RaftServer startIn(
       HostRuntime runtime, RaftServerOptions options, StateMachine machine, Wiring wiring) {
     var server = new RaftServer(options, machine, wiring, Optional.empty(), runtime);
@@ -122,8 +119,7 @@ public final class RaftServer implements AutoCloseable {
 
   /**
    * Like {@link #propose}, for a command that needs {@link HostedState#supportedVersion} on all
-   * members. Until they have it, the command is dropped and the result is empty. Internal: not a
-   * supported API.
+   * members. Until they have it, the command is dropped and the result is empty.
    */
   public CompletableFuture<ByteString> proposeIfSupported(ByteString command) {
     var result = new CompletableFuture<ByteString>();
@@ -181,12 +177,12 @@ public final class RaftServer implements AutoCloseable {
     return options;
   }
 
-  /** Returns the member's event loop and network. Internal: not a supported API. */
+  /** Returns the member's event loop and network. */
   public Wiring wiring() {
     return wiring;
   }
 
-  /** Returns the member's state machine. Internal: not a supported API. */
+  /** Returns the member's state machine. */
   public StateMachine machine() {
     return machine;
   }

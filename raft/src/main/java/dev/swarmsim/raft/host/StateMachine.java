@@ -35,7 +35,7 @@ public interface StateMachine {
   /** Replaces the state with a {@link #snapshot} from this or another member. */
   void restore(ByteString snapshot);
 
-  /** Returns this machine as a member runs it. Internal: not a supported API. */
+  /** Returns this machine as a member runs it. */
   default HostedState hosted() {
     return new HostedState.Whole(this);
   }

@@ -47,7 +47,7 @@ public interface StreamingStateMachine extends StateMachine {
     hosted().restore(snapshot);
   }
 
-  /** Returns this machine as a member runs it. Internal: not a supported API. */
+  /** Returns this machine as a member runs it. */
   @Override
   default HostedState hosted() {
     return new HostedState.Streaming(this);

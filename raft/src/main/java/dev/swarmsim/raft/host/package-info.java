@@ -16,11 +16,5 @@
  * keeps track of what each follower was sent. {@code LogicUpgrade} delays new replicated logic
  * until all members have it. {@code AdmissionGate} and {@code LogAgreement} stop a member that has
  * lost its log.
- *
- * <p>Supported API: {@code CannotListenException}, {@code FollowerLag}, {@code LocalGroup}, {@code
- * LostLogException}, {@code RaftException}, {@code RaftMetrics}, {@code RaftServer}, {@code
- * RaftServerOptions}, {@code RaftSettings}, {@code RaftStatus}, {@code Rescue}, {@code
- * SnapshotWriter}, {@code StateMachine}, {@code Storage}, {@code StreamingStateMachine}. The other
- * types are internal.
  */
 package dev.swarmsim.raft.host;

@@ -31,6 +31,6 @@
  * <p>Any request can instead get {@code moved HOST:PORT} (no effect; retry there), {@code
  * unavailable REASON} (no effect; retry later), {@code unknown REASON} (may have been applied; safe
  * to retry within a session), {@code expired} or {@code settled} (not applied now, but possibly
- * earlier) or {@code error REASON} (invalid; no effect). Internal: not a supported API.
+ * earlier) or {@code error REASON} (invalid; no effect).
  */
 package dev.swarmsim.raft.kv;

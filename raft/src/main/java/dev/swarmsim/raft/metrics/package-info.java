@@ -1,7 +1,5 @@
 /**
  * The binding of a member's metrics to Micrometer. Only this package uses {@code
  * io.micrometer:micrometer-core}, an optional dependency that its users add.
- *
- * <p>Supported API: all public types.
  */
 package dev.swarmsim.raft.metrics;

@@ -60,7 +60,7 @@ public final class SessionMachine implements StateMachine {
     return table.cachedBytes();
   }
 
-  /** Returns this machine as a member runs it. Internal: not a supported API. */
+  /** Returns this machine as a member runs it. */
   @Override
   public HostedState hosted() {
     return table;

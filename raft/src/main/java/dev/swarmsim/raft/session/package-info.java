@@ -15,7 +15,5 @@
  * <p>A leader logs a {@link dev.swarmsim.raft.session.SessionUpkeep} to end the session of a client
  * that closes, and to limit the cached results in bytes. Entries before the first one apply as in
  * 0.2.0, which does not know that command.
- *
- * <p>Supported API: {@code SessionCommand}, {@code SessionMachine}. The other types are internal.
  */
 package dev.swarmsim.raft.session;

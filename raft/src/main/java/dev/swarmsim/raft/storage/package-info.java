@@ -13,8 +13,5 @@
  * dev.swarmsim.raft.storage.SnapshotStore} streams snapshots to and from their files. {@link
  * dev.swarmsim.raft.storage.StoredEntries} reads entries that are no longer in memory. {@link
  * dev.swarmsim.raft.storage.SpareSegments} keeps old files for new segments.
- *
- * <p>Supported API: {@code CorruptLogException}, {@code DiskException}. The other types are
- * internal.
  */
 package dev.swarmsim.raft.storage;

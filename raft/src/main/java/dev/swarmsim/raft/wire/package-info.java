@@ -1,5 +1,2 @@
-/**
- * Raft's messages and log records, generated from the files in {@code src/main/proto}. Internal:
- * not a supported API.
- */
+/** Raft's messages and log records, generated from the files in {@code src/main/proto}. */
 package dev.swarmsim.raft.wire;

@@ -8,6 +8,6 @@
  * from the same objects why an allocation is blocked.
  *
  * <p>IPv6 addresses are not allocated. Source: SwarmKit, {@code manager/allocator}, and
- * libnetwork's {@code ipam}. Internal: not a supported API.
+ * libnetwork's {@code ipam}.
  */
 package dev.swarmsim.scheduler.allocator;

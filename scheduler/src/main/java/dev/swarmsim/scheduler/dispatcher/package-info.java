@@ -5,6 +5,6 @@
  * <p>Start at {@link dev.swarmsim.scheduler.dispatcher.Dispatcher}; {@code Liveness} decides when a
  * silent node is down. Followers redirect agents with {@link
  * dev.swarmsim.scheduler.dispatcher.FollowerReplies}. The dispatcher does not place or replace
- * tasks; the scheduler and the orchestrators do. Internal: not a supported API.
+ * tasks; the scheduler and the orchestrators do.
  */
 package dev.swarmsim.scheduler.dispatcher;

@@ -6,6 +6,5 @@
  * dev.swarmsim.scheduler.mesh.RoutingMesh}. Both work on the running tasks known to one node; each
  * task carries its service's name, virtual IPs and ports. The caller decides which tasks are known
  * and whether they are reachable. Source: libnetwork's {@code service_common} and {@code resolver}.
- * Internal: not a supported API.
  */
 package dev.swarmsim.scheduler.mesh;

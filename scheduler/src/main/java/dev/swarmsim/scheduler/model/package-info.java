@@ -1,7 +1,5 @@
 /**
  * The swarm's objects and messages, generated from the files in {@code src/main/proto}. Start at
  * {@code objects.proto}.
- *
- * <p>Supported API: all public types.
  */
 package dev.swarmsim.scheduler.model;

@@ -8,6 +8,6 @@
  *
  * <p>Where SwarmKit depends on hash table order, lower slots and node ids come first. Choosing
  * nodes is left to the {@code placement} package, and cluster volumes are not supported. Source:
- * SwarmKit, {@code manager/orchestrator}. Internal: not a supported API.
+ * SwarmKit, {@code manager/orchestrator}.
  */
 package dev.swarmsim.scheduler.orchestrator;

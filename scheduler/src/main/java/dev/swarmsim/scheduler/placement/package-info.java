@@ -11,6 +11,6 @@
  * the lower slot and the lower node id.
  *
  * <p>Cluster (CSI) volumes are not supported. Source: SwarmKit, {@code manager/scheduler} and
- * {@code manager/constraint}. Internal: not a supported API.
+ * {@code manager/constraint}.
  */
 package dev.swarmsim.scheduler.placement;

@@ -9,8 +9,5 @@
  * dev.swarmsim.scheduler.store.StoreView}, writers {@link
  * dev.swarmsim.scheduler.store.Transaction}. The store does not replicate or persist itself; the
  * host does both through Raft. Source: SwarmKit, {@code manager/state/store}.
- *
- * <p>Supported API: {@code ObjectKind}, {@code StoreEvent}, {@code StoreView}. The other types are
- * internal.
  */
 package dev.swarmsim.scheduler.store;

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.simulator.dockerd.SystemBackend;
+import dev.swarmsim.simulator.engine.dockerd.SystemBackend;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

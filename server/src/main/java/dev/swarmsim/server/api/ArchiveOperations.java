@@ -1,16 +1,16 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.archive.FileTrees;
-import dev.swarmsim.simulator.archive.Tar;
-import dev.swarmsim.simulator.dockerd.ContainerArchives;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.Tar;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.engine.ContainerErrors;
-import dev.swarmsim.simulator.image.ImageConfig;
-import dev.swarmsim.simulator.json.ImageDocuments;
-import dev.swarmsim.simulator.json.Rfc3339;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.dockerd.ContainerArchives;
+import dev.swarmsim.simulator.engine.image.ImageConfig;
+import dev.swarmsim.simulator.engine.json.ImageDocuments;
+import dev.swarmsim.simulator.engine.json.Rfc3339;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

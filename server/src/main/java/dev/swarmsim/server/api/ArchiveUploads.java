@@ -2,12 +2,12 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.Uploads;
-import dev.swarmsim.simulator.archive.ArchiveBudget;
-import dev.swarmsim.simulator.archive.ArchiveException;
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.archive.FileTrees;
-import dev.swarmsim.simulator.archive.Tar;
-import dev.swarmsim.simulator.builder.DockerIgnore;
+import dev.swarmsim.simulator.base.archive.ArchiveBudget;
+import dev.swarmsim.simulator.base.archive.ArchiveException;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.Tar;
+import dev.swarmsim.simulator.engine.builder.DockerIgnore;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

@@ -2,11 +2,11 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.base.text.json.JsonView;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.Typing;
-import dev.swarmsim.simulator.json.ContainerSettings;
-import dev.swarmsim.simulator.text.json.JsonView;
+import dev.swarmsim.simulator.engine.json.ContainerSettings;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

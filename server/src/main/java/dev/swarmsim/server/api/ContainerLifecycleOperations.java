@@ -1,12 +1,12 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.dockerd.ContainerBackend;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineContainers.Until;
-import dev.swarmsim.simulator.json.ContainerCreateJson;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.dockerd.ContainerBackend;
+import dev.swarmsim.simulator.engine.json.ContainerCreateJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;

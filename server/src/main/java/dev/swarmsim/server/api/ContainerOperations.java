@@ -1,11 +1,11 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.dockerd.ContainerFilter;
-import dev.swarmsim.simulator.dockerd.DiskUsage;
-import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.json.ContainerJson;
+import dev.swarmsim.simulator.engine.dockerd.ContainerFilter;
+import dev.swarmsim.simulator.engine.dockerd.DiskUsage;
+import dev.swarmsim.simulator.engine.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.json.ContainerJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package dev.swarmsim.server.api;
 
-import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
+import static dev.swarmsim.simulator.base.text.Durations.SECOND_NANOS;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.engine.ChangedFile;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerErrors;
-import dev.swarmsim.simulator.json.ProcessTable;
+import dev.swarmsim.simulator.engine.json.ProcessTable;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

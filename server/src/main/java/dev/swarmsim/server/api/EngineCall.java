@@ -2,12 +2,12 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.session.RegistryCredentials;
-import dev.swarmsim.simulator.dockerd.Dockerd;
-import dev.swarmsim.simulator.dockerd.Filters;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
 import dev.swarmsim.simulator.engine.RegistryLogin;
-import dev.swarmsim.simulator.json.JsonNulls;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.engine.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.dockerd.Filters;
+import dev.swarmsim.simulator.engine.json.JsonNulls;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

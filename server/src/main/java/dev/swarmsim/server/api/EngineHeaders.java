@@ -1,7 +1,7 @@
 package dev.swarmsim.server.api;
 
+import dev.swarmsim.simulator.base.time.VirtualClock;
 import dev.swarmsim.simulator.engine.EngineInfo;
-import dev.swarmsim.simulator.time.VirtualClock;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;

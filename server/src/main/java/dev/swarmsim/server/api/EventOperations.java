@@ -1,12 +1,12 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.dockerd.EventFilter;
-import dev.swarmsim.simulator.dockerd.Timestamps;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.engine.EngineEvent;
-import dev.swarmsim.simulator.json.EventJson;
+import dev.swarmsim.simulator.engine.dockerd.EventFilter;
+import dev.swarmsim.simulator.engine.dockerd.Timestamps;
+import dev.swarmsim.simulator.engine.json.EventJson;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.text.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,9 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.base.text.json.JsonView;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.Engine;
@@ -10,11 +13,8 @@ import dev.swarmsim.simulator.engine.Exec;
 import dev.swarmsim.simulator.engine.ExecOptions;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
-import dev.swarmsim.simulator.json.ContainerJson;
-import dev.swarmsim.simulator.json.ExecJson;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.text.json.JsonView;
+import dev.swarmsim.simulator.engine.json.ContainerJson;
+import dev.swarmsim.simulator.engine.json.ExecJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;

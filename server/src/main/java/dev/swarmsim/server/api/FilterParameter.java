@@ -1,8 +1,8 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.simulator.dockerd.Filters;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
+import dev.swarmsim.simulator.engine.dockerd.Filters;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -2,11 +2,11 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.session.RegistryCredentials;
-import dev.swarmsim.simulator.dockerd.ImageBackend;
-import dev.swarmsim.simulator.dockerd.ImageFilter;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.engine.EngineImages;
-import dev.swarmsim.simulator.json.ImageJson;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.dockerd.ImageBackend;
+import dev.swarmsim.simulator.engine.dockerd.ImageFilter;
+import dev.swarmsim.simulator.engine.json.ImageJson;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,15 +1,15 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.dockerd.LogAttributes;
-import dev.swarmsim.simulator.dockerd.LogFilter;
-import dev.swarmsim.simulator.dockerd.Timestamps;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
-import dev.swarmsim.simulator.image.Image;
-import dev.swarmsim.simulator.json.ContainerSettings;
-import dev.swarmsim.simulator.json.Rfc3339;
+import dev.swarmsim.simulator.engine.dockerd.LogAttributes;
+import dev.swarmsim.simulator.engine.dockerd.LogFilter;
+import dev.swarmsim.simulator.engine.dockerd.Timestamps;
+import dev.swarmsim.simulator.engine.image.Image;
+import dev.swarmsim.simulator.engine.json.ContainerSettings;
+import dev.swarmsim.simulator.engine.json.Rfc3339;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

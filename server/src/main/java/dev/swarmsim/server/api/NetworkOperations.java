@@ -1,12 +1,12 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.dockerd.NetworkFilter;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.engine.NetworkRequest;
-import dev.swarmsim.simulator.json.NetworkJson;
-import dev.swarmsim.simulator.json.NodeNetworkJson;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.dockerd.NetworkFilter;
+import dev.swarmsim.simulator.engine.json.NetworkJson;
+import dev.swarmsim.simulator.engine.json.NodeNetworkJson;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;

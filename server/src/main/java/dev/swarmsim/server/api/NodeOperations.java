@@ -3,9 +3,9 @@ package dev.swarmsim.server.api;
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.dockerd.NodeCertificates;
-import dev.swarmsim.simulator.dockerd.NodeFilter;
-import dev.swarmsim.simulator.json.NodeJson;
+import dev.swarmsim.simulator.engine.dockerd.NodeCertificates;
+import dev.swarmsim.simulator.engine.dockerd.NodeFilter;
+import dev.swarmsim.simulator.engine.json.NodeJson;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,11 +1,11 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.base.time.VirtualClock;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineLostException;
+import dev.swarmsim.simulator.engine.dockerd.Dockerd;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.json.PluginJson;
+import dev.swarmsim.simulator.engine.json.PluginJson;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /plugins}: the plugins that the scenario installs on the node. */

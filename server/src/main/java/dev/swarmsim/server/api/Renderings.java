@@ -2,7 +2,7 @@ package dev.swarmsim.server.api;
 
 import com.google.protobuf.Message;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

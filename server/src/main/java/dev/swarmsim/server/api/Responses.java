@@ -1,7 +1,7 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,12 +1,12 @@
 package dev.swarmsim.server.api;
 
-import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
+import static dev.swarmsim.simulator.base.text.Durations.SECOND_NANOS;
 
 import dev.swarmsim.scheduler.model.NodeDescription;
-import dev.swarmsim.simulator.dockerd.ContainerBackend;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.json.Rfc3339;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.dockerd.ContainerBackend;
+import dev.swarmsim.simulator.engine.json.Rfc3339;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

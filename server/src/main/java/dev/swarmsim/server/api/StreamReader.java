@@ -1,9 +1,9 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecReader;
-import dev.swarmsim.simulator.wording.Gap;
 import java.nio.charset.StandardCharsets;
 
 /**

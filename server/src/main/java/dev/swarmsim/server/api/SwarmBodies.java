@@ -2,11 +2,11 @@ package dev.swarmsim.server.api;
 
 import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.scheduler.model.NodeSpec;
-import dev.swarmsim.simulator.dockerd.ListenAddress;
-import dev.swarmsim.simulator.dockerd.NodeBackend;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
-import dev.swarmsim.simulator.json.ClusterJson;
+import dev.swarmsim.simulator.engine.dockerd.ListenAddress;
+import dev.swarmsim.simulator.engine.dockerd.NodeBackend;
+import dev.swarmsim.simulator.engine.json.ClusterJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

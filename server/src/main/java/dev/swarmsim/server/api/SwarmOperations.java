@@ -5,8 +5,8 @@ import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.simulator.engine.SwarmInit;
 import dev.swarmsim.simulator.engine.SwarmJoin;
-import dev.swarmsim.simulator.json.ClusterJson;
-import dev.swarmsim.simulator.json.TlsInfo;
+import dev.swarmsim.simulator.engine.json.ClusterJson;
+import dev.swarmsim.simulator.engine.json.TlsInfo;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 

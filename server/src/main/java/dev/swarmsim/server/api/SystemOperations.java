@@ -1,15 +1,15 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.dockerd.DiskUsage;
-import dev.swarmsim.simulator.dockerd.Dockerd;
-import dev.swarmsim.simulator.dockerd.SystemBackend;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineInfo;
-import dev.swarmsim.simulator.json.ImageJson;
-import dev.swarmsim.simulator.json.VolumeJson;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.dockerd.DiskUsage;
+import dev.swarmsim.simulator.engine.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.dockerd.SystemBackend;
+import dev.swarmsim.simulator.engine.json.ImageJson;
+import dev.swarmsim.simulator.engine.json.VolumeJson;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.dockerd.TaskFilter;
-import dev.swarmsim.simulator.json.TaskJson;
+import dev.swarmsim.simulator.engine.dockerd.TaskFilter;
+import dev.swarmsim.simulator.engine.json.TaskJson;
 import java.util.concurrent.CompletableFuture;
 
 /** {@code /tasks}. */

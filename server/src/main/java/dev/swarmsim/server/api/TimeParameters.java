@@ -1,6 +1,6 @@
 package dev.swarmsim.server.api;
 
-import dev.swarmsim.simulator.dockerd.Timestamps;
+import dev.swarmsim.simulator.engine.dockerd.Timestamps;
 import java.util.Optional;
 
 /** Parses time parameters: Unix seconds with an optional fraction. */

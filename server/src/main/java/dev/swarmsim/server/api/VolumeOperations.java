@@ -1,11 +1,11 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.dockerd.Filters;
-import dev.swarmsim.simulator.dockerd.VolumeFilter;
-import dev.swarmsim.simulator.json.VolumeJson;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.dockerd.Filters;
+import dev.swarmsim.simulator.engine.dockerd.VolumeFilter;
+import dev.swarmsim.simulator.engine.json.VolumeJson;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;

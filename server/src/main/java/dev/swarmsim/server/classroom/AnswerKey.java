@@ -2,9 +2,8 @@ package dev.swarmsim.server.classroom;
 
 import dev.swarmsim.server.lesson.LessonMoves;
 import dev.swarmsim.server.session.SessionHeader;
-import dev.swarmsim.simulator.lesson.Lesson;
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.lessons.Lesson;
+import dev.swarmsim.simulator.lessons.play.LessonPlay;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.OptionalInt;
@@ -25,7 +24,7 @@ final class AnswerKey {
       return OptionalInt.empty();
     }
     WorldStage stage =
-        Orchestrators.open(
+        WorldStage.open(
             lesson.scenario(), RunOptions.DEFAULT.withSeed(header.seed()), header.beginsNanos());
     LessonPlay play =
         LessonPlay.alone(lesson, stage, lesson.scenario().seed(), LessonMoves.EXPERIMENTS);

@@ -1,11 +1,11 @@
 package dev.swarmsim.server.classroom;
 
 import dev.swarmsim.server.journal.PrivateFiles;
-import dev.swarmsim.simulator.stored.Checksum;
-import dev.swarmsim.simulator.stored.ReplacedFile;
-import dev.swarmsim.simulator.stored.StoredLines;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.stored.Checksum;
+import dev.swarmsim.simulator.base.stored.ReplacedFile;
+import dev.swarmsim.simulator.base.stored.StoredLines;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.classroom;
 
-import dev.swarmsim.simulator.lesson.Lesson;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.lessons.Lesson;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

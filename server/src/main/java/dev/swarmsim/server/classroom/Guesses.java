@@ -1,9 +1,9 @@
 package dev.swarmsim.server.classroom;
 
-import dev.swarmsim.simulator.lesson.Lesson;
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.stored.Checksum;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.stored.Checksum;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.lessons.Lesson;
+import dev.swarmsim.simulator.lessons.play.LessonPlay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

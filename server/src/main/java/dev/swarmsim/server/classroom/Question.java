@@ -1,9 +1,9 @@
 package dev.swarmsim.server.classroom;
 
-import dev.swarmsim.simulator.lesson.LessonStep;
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.lesson.play.LessonRemark;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.lessons.LessonStep;
+import dev.swarmsim.simulator.lessons.play.LessonPlay;
+import dev.swarmsim.simulator.lessons.play.LessonRemark;
 import java.util.Comparator;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package dev.swarmsim.server.classroom;
 
 import dev.swarmsim.server.control.SimulationControlApi;
 import dev.swarmsim.server.http.HttpRequest;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.text.TextException;
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.text.TextException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -2,11 +2,11 @@ package dev.swarmsim.server.classroom;
 
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.cluster.quorum.Quorum;
-import dev.swarmsim.simulator.cluster.reason.FactReason;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.run.quorum.Quorum;
+import dev.swarmsim.simulator.run.reason.FactReason;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.swarmsim.server.classroom;
 import dev.swarmsim.server.lesson.LessonSessions;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.lesson.Lesson;
+import dev.swarmsim.simulator.lessons.Lesson;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.Optional;

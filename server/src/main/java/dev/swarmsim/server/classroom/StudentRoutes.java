@@ -2,8 +2,8 @@ package dev.swarmsim.server.classroom;
 
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.Map;

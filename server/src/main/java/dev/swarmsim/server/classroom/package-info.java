@@ -11,6 +11,6 @@
  * back until the teacher reveals their question. If the class has a {@code ClassStore}, all of this
  * is written there as it changes, and a {@code StoredSwarm} keeps each swarm's journals.
  *
- * <p>Seats have no Engine ports and no access to the host's files. Internal: not a supported API.
+ * <p>Seats have no Engine ports and no access to the host's files.
  */
 package dev.swarmsim.server.classroom;

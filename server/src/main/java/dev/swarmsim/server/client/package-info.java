@@ -4,7 +4,6 @@
  * port, the testkit and sweeps. What depends on the API is behind {@link
  * dev.swarmsim.server.client.ApiDialect}.
  *
- * <p>They act in front of the journal, so a replay repeats what the cluster received. Internal: not
- * a supported API.
+ * <p>They act in front of the journal, so a replay repeats what the cluster received.
  */
 package dev.swarmsim.server.client;

@@ -1,12 +1,12 @@
 package dev.swarmsim.server.control;
 
-import static dev.swarmsim.simulator.cluster.metrics.Exposition.label;
+import static dev.swarmsim.simulator.run.metrics.Exposition.label;
 
-import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineInfo;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.metrics.Exposition;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -1,14 +1,14 @@
 package dev.swarmsim.server.control;
 
-import static dev.swarmsim.simulator.cluster.metrics.Exposition.label;
+import static dev.swarmsim.simulator.run.metrics.Exposition.label;
 
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.cluster.meter.Visitors;
-import dev.swarmsim.simulator.cluster.metrics.Exposition;
-import dev.swarmsim.simulator.cluster.quorum.Quorum;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.metrics.Exposition;
+import dev.swarmsim.simulator.run.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.quorum.Quorum;
+import dev.swarmsim.simulator.runner.meter.Visitors;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import java.util.SortedMap;

@@ -6,14 +6,14 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.page.DiagramFeed;
 import dev.swarmsim.server.session.Branches;
 import dev.swarmsim.server.session.SessionWorld;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.run.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

@@ -7,6 +7,6 @@
  * LessonPickerRoutes}, {@code NewSwarmRoute} and {@code ScenarioRoute} start new clusters.
  *
  * <p>This package uses no thread, socket or file, and has no access control: a server puts its
- * {@code ControlPortHandler} in front. Internal: not a supported API.
+ * {@code ControlPortHandler} in front.
  */
 package dev.swarmsim.server.control;

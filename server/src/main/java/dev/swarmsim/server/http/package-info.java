@@ -3,7 +3,6 @@
  * connection upgrade, TLS and Unix sockets.
  *
  * <p>Start at {@link dev.swarmsim.server.http.HttpServer}; {@code ConnectionHandler} runs one
- * connection. This package has no routes and does not depend on the simulator. Internal: not a
- * supported API.
+ * connection. This package has no routes and does not depend on the simulator.
  */
 package dev.swarmsim.server.http;

@@ -5,7 +5,7 @@ import dev.swarmsim.server.session.SessionException;
 import dev.swarmsim.server.session.SessionFile;
 import dev.swarmsim.server.session.SessionHeader;
 import dev.swarmsim.server.session.SessionLine;
-import dev.swarmsim.simulator.stored.StoredLines;
+import dev.swarmsim.simulator.base.stored.StoredLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.swarmsim.server.journal;
 
+import dev.swarmsim.simulator.base.stored.Build;
+import dev.swarmsim.simulator.base.stored.Checksum;
 import dev.swarmsim.simulator.record.TraceRecord;
 import dev.swarmsim.simulator.record.TraceText;
 import dev.swarmsim.simulator.record.Track;
 import dev.swarmsim.simulator.run.Observer;
-import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.stored.Checksum;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;

@@ -6,6 +6,6 @@
  * dev.swarmsim.server.journal.JournalReader} reads it, and {@link
  * dev.swarmsim.server.journal.SessionTrace} writes the trace beside it. In an unrequested journal,
  * {@code JournalSecrets} hides the secrets, and {@code JournalRewrite} then corrects its hashes.
- * Replays are in {@code session}. Internal: not a supported API.
+ * Replays are in {@code session}.
  */
 package dev.swarmsim.server.journal;

@@ -1,9 +1,9 @@
 package dev.swarmsim.server.kube;
 
 import dev.swarmsim.server.http.HttpRequest;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
 import dev.swarmsim.simulator.scenario.ScenarioFiles;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package dev.swarmsim.server.kube;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.imported.ValueMask;
+import dev.swarmsim.simulator.engine.imported.ValueMask;
 import dev.swarmsim.simulator.kube.imported.PrivateValues;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,6 @@
  * that last. {@link KubeCredentials} finds its user. {@link Kubeconfig} is the file that leads a
  * client here.
  *
- * <p>The rules of the API are in the module {@code kubernetes}. Internal: not a supported API.
+ * <p>The rules of the API are in the module {@code kubernetes}.
  */
 package dev.swarmsim.server.kube;

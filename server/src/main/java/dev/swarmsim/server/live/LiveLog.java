@@ -1,8 +1,8 @@
 package dev.swarmsim.server.live;
 
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;

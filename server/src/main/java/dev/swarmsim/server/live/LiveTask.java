@@ -1,18 +1,18 @@
 package dev.swarmsim.server.live;
 
-import dev.swarmsim.simulator.cluster.evaluator.Scorecard;
-import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
-import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
-import dev.swarmsim.simulator.cluster.steps.Ledger;
-import dev.swarmsim.simulator.cluster.steps.StepVerdict;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.base.time.Instants;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.evaluator.Scorecard;
+import dev.swarmsim.simulator.run.steps.ExpectationWatch;
+import dev.swarmsim.simulator.run.steps.Ledger;
+import dev.swarmsim.simulator.run.steps.StepVerdict;
+import dev.swarmsim.simulator.runner.exercise.ExercisePlay;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.time.Instants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

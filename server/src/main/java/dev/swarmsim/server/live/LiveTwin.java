@@ -1,8 +1,8 @@
 package dev.swarmsim.server.live;
 
-import dev.swarmsim.simulator.compare.KubernetesComparison;
-import dev.swarmsim.simulator.compare.SwarmInput;
-import dev.swarmsim.simulator.compare.Twin;
+import dev.swarmsim.simulator.report.compare.KubernetesComparison;
+import dev.swarmsim.simulator.report.compare.SwarmInput;
+import dev.swarmsim.simulator.report.compare.Twin;
 import dev.swarmsim.simulator.run.WorldStage;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,11 +1,11 @@
 package dev.swarmsim.server.live;
 
-import dev.swarmsim.simulator.cluster.exercise.ExercisePlay;
-import dev.swarmsim.simulator.cluster.steps.StepSequence;
-import dev.swarmsim.simulator.compare.SwarmInput;
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
+import dev.swarmsim.simulator.lessons.play.LessonPlay;
 import dev.swarmsim.simulator.report.DiagramRecorder;
+import dev.swarmsim.simulator.report.compare.SwarmInput;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.steps.StepSequence;
+import dev.swarmsim.simulator.runner.exercise.ExercisePlay;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;

@@ -6,6 +6,6 @@
  * event runs. It starts at the virtual time that gives it today's date. No other product code links
  * virtual time to real time, so the modules below {@code server} stay deterministic. This package
  * neither handles HTTP nor records requests. A browser runs it too, so it creates no thread: the
- * caller supplies a {@link dev.swarmsim.server.live.WorldHost}. Internal: not a supported API.
+ * caller supplies a {@link dev.swarmsim.server.live.WorldHost}.
  */
 package dev.swarmsim.server.live;

@@ -1,8 +1,8 @@
 package dev.swarmsim.server.observed;
 
+import dev.swarmsim.simulator.base.text.SecretRules;
 import dev.swarmsim.simulator.container.utility.Utilities;
-import dev.swarmsim.simulator.imported.ValueMask;
-import dev.swarmsim.simulator.text.SecretRules;
+import dev.swarmsim.simulator.engine.imported.ValueMask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

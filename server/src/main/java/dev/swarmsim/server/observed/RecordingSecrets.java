@@ -1,12 +1,12 @@
 package dev.swarmsim.server.observed;
 
 import dev.swarmsim.server.observed.SecretDocument.SecretScope;
+import dev.swarmsim.simulator.base.text.SecretRules;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.text.SecretRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

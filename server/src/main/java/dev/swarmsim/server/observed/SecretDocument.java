@@ -1,6 +1,6 @@
 package dev.swarmsim.server.observed;
 
-import dev.swarmsim.simulator.text.SecretRules;
+import dev.swarmsim.simulator.base.text.SecretRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

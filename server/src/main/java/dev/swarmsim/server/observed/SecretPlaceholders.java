@@ -1,8 +1,8 @@
 package dev.swarmsim.server.observed;
 
 import com.google.protobuf.ByteString;
-import dev.swarmsim.simulator.imported.HiddenValues;
-import dev.swarmsim.simulator.text.SecretRules;
+import dev.swarmsim.simulator.base.text.SecretRules;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;

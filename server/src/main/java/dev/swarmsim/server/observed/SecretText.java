@@ -1,8 +1,8 @@
 package dev.swarmsim.server.observed;
 
 import com.google.protobuf.ByteString;
+import dev.swarmsim.simulator.base.text.SecretRules;
 import dev.swarmsim.simulator.container.utility.Utilities;
-import dev.swarmsim.simulator.text.SecretRules;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;

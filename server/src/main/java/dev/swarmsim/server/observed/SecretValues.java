@@ -1,10 +1,10 @@
 package dev.swarmsim.server.observed;
 
 import dev.swarmsim.server.observed.SecretDocument.SecretScope;
-import dev.swarmsim.simulator.imported.ValueMask;
+import dev.swarmsim.simulator.base.text.SecretRules;
+import dev.swarmsim.simulator.engine.imported.ValueMask;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
-import dev.swarmsim.simulator.text.SecretRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.swarmsim.server.observed;
 
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -7,6 +7,6 @@
  * and JSON, and {@code SecretText} in anything else. Their rules are in {@code SecretRules}, and
  * {@code SecretPlaceholders} numbers the rest. {@code CommandOutline} masks what {@code import}
  * hides. {@code RecordingSecrets} applies the search to a whole recording, and {@code Replacements}
- * replaces the values in their other places. Internal: not a supported API.
+ * replaces the values in their other places.
  */
 package dev.swarmsim.server.observed;

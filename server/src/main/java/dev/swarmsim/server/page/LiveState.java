@@ -1,18 +1,18 @@
 package dev.swarmsim.server.page;
 
 import dev.swarmsim.server.live.LiveWorld;
-import dev.swarmsim.simulator.cluster.NodeInspector;
-import dev.swarmsim.simulator.cluster.StoredState;
-import dev.swarmsim.simulator.cluster.quorum.Quorum;
-import dev.swarmsim.simulator.cluster.quorum.QuorumMember;
-import dev.swarmsim.simulator.inspect.RaftPage;
-import dev.swarmsim.simulator.json.Rfc3339;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.json.Rfc3339;
 import dev.swarmsim.simulator.run.NodeView;
 import dev.swarmsim.simulator.run.WorldChange;
 import dev.swarmsim.simulator.run.WorldChange.CutLink;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.run.cluster.NodeInspector;
+import dev.swarmsim.simulator.run.cluster.StoredState;
+import dev.swarmsim.simulator.run.inspect.RaftPage;
+import dev.swarmsim.simulator.run.quorum.Quorum;
+import dev.swarmsim.simulator.run.quorum.QuorumMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

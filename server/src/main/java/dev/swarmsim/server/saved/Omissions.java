@@ -1,6 +1,6 @@
 package dev.swarmsim.server.saved;
 
-import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.base.text.Prose;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

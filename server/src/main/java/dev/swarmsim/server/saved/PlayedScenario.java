@@ -1,12 +1,11 @@
 package dev.swarmsim.server.saved;
 
-import dev.swarmsim.simulator.generate.ScenarioGenerator;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.runner.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,9 +48,6 @@ public record PlayedScenario(ScenarioSpec scenario, long beginsNanos, List<Strin
   }
 
   private static long bootLeadNanos(ScenarioSpec scenario) {
-    return WorldStage.forRun(
-            Orchestrators.plugin(scenario.orchestrator()), scenario, RunOptions.DEFAULT)
-        .cluster()
-        .bootLeadNanos();
+    return WorldStage.forRun(scenario, RunOptions.DEFAULT).cluster().bootLeadNanos();
   }
 }

@@ -1,10 +1,10 @@
 package dev.swarmsim.server.saved;
 
-import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
+import static dev.swarmsim.simulator.base.text.Durations.SECOND_NANOS;
 
-import dev.swarmsim.simulator.cluster.NodeStates;
-import dev.swarmsim.simulator.cluster.meter.Period;
-import dev.swarmsim.simulator.cluster.meter.ShortPeriods.Shortage;
+import dev.swarmsim.simulator.run.cluster.NodeStates;
+import dev.swarmsim.simulator.runner.meter.Period;
+import dev.swarmsim.simulator.runner.meter.ShortPeriods.Shortage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Claim;

@@ -1,8 +1,8 @@
 package dev.swarmsim.server.saved;
 
 import dev.swarmsim.server.observed.ClientCommand;
-import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient;
+import dev.swarmsim.simulator.run.terminal.TerminalLine;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.Map;
 import java.util.Optional;

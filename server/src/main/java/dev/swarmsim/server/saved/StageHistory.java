@@ -1,19 +1,19 @@
 package dev.swarmsim.server.saved;
 
-import dev.swarmsim.simulator.cluster.FaultInjected;
-import dev.swarmsim.simulator.cluster.meter.OutageMeter;
-import dev.swarmsim.simulator.cluster.meter.Period;
-import dev.swarmsim.simulator.cluster.meter.ShortPeriods;
-import dev.swarmsim.simulator.cluster.meter.ShortPeriods.Shortage;
-import dev.swarmsim.simulator.cluster.reason.FactReason;
-import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.FaultBegan;
+import dev.swarmsim.simulator.run.FaultInjected;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.reason.FactReason;
+import dev.swarmsim.simulator.run.terminal.TerminalLine;
+import dev.swarmsim.simulator.runner.meter.OutageMeter;
+import dev.swarmsim.simulator.runner.meter.Period;
+import dev.swarmsim.simulator.runner.meter.ShortPeriods;
+import dev.swarmsim.simulator.runner.meter.ShortPeriods.Shortage;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ActionTargets;
 import dev.swarmsim.simulator.scenario.Step;

@@ -8,7 +8,5 @@
  * its other places too.
  *
  * <p>{@code SecretFreeScenario} does the like for the scenario of a failed run or test.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.server.saved;

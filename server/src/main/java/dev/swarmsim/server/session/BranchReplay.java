@@ -1,8 +1,8 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpResponse;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
-import dev.swarmsim.simulator.lesson.LessonAction;
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.lesson.play.LessonPlay.Phase;
+import dev.swarmsim.simulator.lessons.LessonAction;
+import dev.swarmsim.simulator.lessons.play.LessonPlay;
+import dev.swarmsim.simulator.lessons.play.LessonPlay.Phase;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

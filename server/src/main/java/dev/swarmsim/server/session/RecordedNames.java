@@ -1,8 +1,8 @@
 package dev.swarmsim.server.session;
 
 import dev.swarmsim.server.http.HttpRequest;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package dev.swarmsim.server.session;
 
+import dev.swarmsim.simulator.base.stored.Build;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
-import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
 import java.util.Optional;
 

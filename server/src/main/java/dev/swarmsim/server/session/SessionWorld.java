@@ -5,10 +5,9 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.kube.ReplayDisks;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.live.WorldHost;
-import dev.swarmsim.simulator.cluster.ClusterOption;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.cluster.ClusterOption;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +80,7 @@ public final class SessionWorld {
       WorldHost host) {
     RunOptions seeded = options.withSeed(header.seed());
     WorldStage stage =
-        Orchestrators.open(
+        WorldStage.open(
             scenario,
             header.kubernetes().filter(settings -> !settings.cloud()).isPresent()
                 ? seeded.with(ClusterOption.NO_CLOUD)

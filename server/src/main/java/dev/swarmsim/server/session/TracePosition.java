@@ -1,7 +1,7 @@
 package dev.swarmsim.server.session;
 
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.text.json.JsonObject;
 
 /**
  * Position of a world in its trace.

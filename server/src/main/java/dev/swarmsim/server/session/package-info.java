@@ -48,6 +48,6 @@
  * memory into further worlds, for the page.
  *
  * <p>A browser runs this package too, so it uses no thread or file. The package {@code journal}
- * writes and reads the files. Internal: not a supported API.
+ * writes and reads the files.
  */
 package dev.swarmsim.server.session;

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.swarm;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.text.GoDuration;
+import dev.swarmsim.simulator.base.text.GoDuration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
-import dev.swarmsim.simulator.json.ServiceJson;
+import dev.swarmsim.simulator.engine.json.ServiceJson;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

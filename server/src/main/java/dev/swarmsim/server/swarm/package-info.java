@@ -1,5 +1,2 @@
-/**
- * What the server does only for a swarm. Shared code calls it after asking for a capability.
- * Internal: not a supported API.
- */
+/** What the server does only for a swarm. Shared code calls it after asking for a capability. */
 package dev.swarmsim.server.swarm;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.json.TaskJson;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.engine.json.TaskJson;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

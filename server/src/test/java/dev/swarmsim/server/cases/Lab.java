@@ -2,13 +2,14 @@ package dev.swarmsim.server.cases;
 
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.store.StoreView;
+import dev.swarmsim.simulator.base.time.VirtualClock;
 import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.cluster.EngineClient;
-import dev.swarmsim.simulator.cluster.stage.StageCommands;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.client.EngineClient;
+import dev.swarmsim.simulator.run.stage.StageCommands;
 import dev.swarmsim.simulator.scenario.Dialect;
 import dev.swarmsim.simulator.scenario.DiskModel;
 import dev.swarmsim.simulator.scenario.Distribution;
@@ -22,9 +23,7 @@ import dev.swarmsim.simulator.scenario.ScenarioFiles;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.swarm.SwarmCluster;
-import dev.swarmsim.simulator.swarm.SwarmPlugin;
-import dev.swarmsim.simulator.time.VirtualClock;
-import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,7 +93,6 @@ final class Lab {
               .build();
       this.stage =
           WorldStage.off(
-              new SwarmPlugin(),
               scenario,
               plans,
               RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT),

@@ -1,7 +1,7 @@
 package dev.swarmsim.server.cases;
 
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.swarmsim.server.classroom;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.base.stored.Checksum;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

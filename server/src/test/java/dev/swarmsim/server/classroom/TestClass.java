@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.server.ListenOptions;
 import dev.swarmsim.server.session.SessionHeader;
-import dev.swarmsim.simulator.lesson.Lesson;
-import dev.swarmsim.simulator.lesson.LessonReader;
+import dev.swarmsim.simulator.base.stored.Build;
+import dev.swarmsim.simulator.lessons.Lesson;
+import dev.swarmsim.simulator.lessons.LessonReader;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
-import dev.swarmsim.simulator.stored.Build;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -8,13 +8,12 @@ import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -49,7 +48,7 @@ class KubeViewsTest {
                   - {at: 10s, kill: cp3, process: etcd}
                   - {at: 80s, on: cp1, kubectl: run solo --image redis}
                 """);
-    stage = Orchestrators.open(scenario, RunOptions.DEFAULT, 3600 * SECOND);
+    stage = WorldStage.open(scenario, RunOptions.DEFAULT, 3600 * SECOND);
     world = new LiveWorld(stage, 0, true, new ThreadedHost());
     stage.schedule(scenario.steps());
     stage.runFor(90 * SECOND);

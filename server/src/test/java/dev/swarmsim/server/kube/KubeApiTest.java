@@ -14,13 +14,13 @@ import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.session.Journal;
 import dev.swarmsim.server.session.RecordingHandler;
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
-import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,8 +50,7 @@ class KubeApiTest {
             .read("kube.yaml", "{scenario: 1, name: kube, cluster: {managers: 1, workers: 1}}");
     world =
         new LiveWorld(
-            Orchestrators.open(
-                scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT, 0),
+            WorldStage.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT, 0),
             10,
             true,
             new ThreadedHost());

@@ -16,7 +16,6 @@ import dev.swarmsim.server.session.RecordingHandler;
 import dev.swarmsim.server.threads.ThreadedHost;
 import dev.swarmsim.simulator.kube.plugin.KubeCluster;
 import dev.swarmsim.simulator.machine.CommandClient;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -78,8 +77,7 @@ class RealKubectlTest {
     scenario =
         ScenarioRunner.reader()
             .read("kube.yaml", "{scenario: 1, name: kube, cluster: {managers: 3, workers: 2}}");
-    stage =
-        Orchestrators.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT, 0);
+    stage = WorldStage.open(scenario.runBy(OrchestratorProfile.KUBERNETES), RunOptions.DEFAULT, 0);
     world = new LiveWorld(stage, 0, true, new ThreadedHost());
     world.start(System::nanoTime);
     var urls = new LinkedHashMap<String, String>();

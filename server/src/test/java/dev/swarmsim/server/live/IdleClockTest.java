@@ -3,7 +3,6 @@ package dev.swarmsim.server.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.swarmsim.server.threads.ThreadedHost;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -20,8 +19,7 @@ class IdleClockTest {
     var scenario =
         ScenarioRunner.reader()
             .read("idle", "{scenario: 1, name: idle, cluster: {managers: 0, spare: 1}}");
-    WorldStage stage =
-        Orchestrators.open(scenario, RunOptions.DEFAULT.withSeed(scenario.seed()), 0);
+    WorldStage stage = WorldStage.open(scenario, RunOptions.DEFAULT.withSeed(scenario.seed()), 0);
     stage.runFor(HOUR);
     long start = stage.nowNanos();
     var real = new AtomicLong();

@@ -2,7 +2,6 @@ package dev.swarmsim.server.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -36,9 +35,7 @@ class LiveTaskTest {
                 expect: {always: [{from: 10s, to: 20s, that: %s}]}
                 """
                     .formatted(condition));
-    WorldStage stage =
-        WorldStage.open(
-            Orchestrators.plugin(scenario.orchestrator()), scenario, RunOptions.DEFAULT, 0);
+    WorldStage stage = WorldStage.open(scenario, RunOptions.DEFAULT, 0);
     var task = new LiveTask(stage);
 
     stage.runTo(TimeUnit.SECONDS.toNanos(seconds));

@@ -11,7 +11,6 @@ import dev.swarmsim.server.http.HttpResponse;
 import dev.swarmsim.server.live.LiveWorld;
 import dev.swarmsim.server.threads.ThreadedHost;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
@@ -47,8 +46,8 @@ final class TranslatedWorlds {
       throws ScenarioException {
     ScenarioSpec scenario =
         ScenarioRunner.reader().read("test", "{scenario: 1, name: test, cluster: " + cluster + "}");
-    served = Orchestrators.open(scenario, RunOptions.DEFAULT, 0);
-    scripted = Orchestrators.open(scenario, RunOptions.DEFAULT, 0);
+    served = WorldStage.open(scenario, RunOptions.DEFAULT, 0);
+    scripted = WorldStage.open(scenario, RunOptions.DEFAULT, 0);
     node = served.names().getFirst();
     api =
         EngineServer.handlers(scenario.cluster(), ScenarioRunner.reader())

@@ -2,9 +2,9 @@ package dev.swarmsim.cli.learn.lesson;
 
 import dev.swarmsim.cli.text.Paint;
 import dev.swarmsim.cli.text.WordWrap;
-import dev.swarmsim.simulator.lesson.play.Evidence;
-import dev.swarmsim.simulator.lesson.play.LessonRemark;
-import dev.swarmsim.simulator.text.VirtualTimes;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
+import dev.swarmsim.simulator.lessons.play.Evidence;
+import dev.swarmsim.simulator.lessons.play.LessonRemark;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;

@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.learn.lesson;
 
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.lesson.play.Rewind;
+import dev.swarmsim.simulator.lessons.play.LessonPlay;
+import dev.swarmsim.simulator.lessons.play.Rewind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.swarmsim.cli.learn.lesson;
 
 import dev.swarmsim.cli.text.Paint;
-import dev.swarmsim.simulator.lesson.Lesson;
-import dev.swarmsim.simulator.lesson.LessonStep;
-import dev.swarmsim.simulator.lesson.play.Evidence;
-import dev.swarmsim.simulator.lesson.play.LessonPlay;
-import dev.swarmsim.simulator.lesson.play.LessonRemark;
-import dev.swarmsim.simulator.lesson.play.Mistake;
-import dev.swarmsim.simulator.lesson.play.Rewind;
-import dev.swarmsim.simulator.lesson.play.StepResult;
+import dev.swarmsim.simulator.lessons.Lesson;
+import dev.swarmsim.simulator.lessons.LessonStep;
+import dev.swarmsim.simulator.lessons.play.Evidence;
+import dev.swarmsim.simulator.lessons.play.LessonPlay;
+import dev.swarmsim.simulator.lessons.play.LessonRemark;
+import dev.swarmsim.simulator.lessons.play.Mistake;
+import dev.swarmsim.simulator.lessons.play.Rewind;
+import dev.swarmsim.simulator.lessons.play.StepResult;
 import dev.swarmsim.simulator.report.DiagramLayer;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.Action;

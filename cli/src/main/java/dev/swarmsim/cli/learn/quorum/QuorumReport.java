@@ -1,9 +1,9 @@
 package dev.swarmsim.cli.learn.quorum;
 
 import dev.swarmsim.cli.text.Paint;
+import dev.swarmsim.simulator.base.text.Prose;
+import dev.swarmsim.simulator.runner.subsets.QuorumExperiment;
 import dev.swarmsim.simulator.scenario.ClusterWords;
-import dev.swarmsim.simulator.subsets.QuorumExperiment;
-import dev.swarmsim.simulator.text.Prose;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;

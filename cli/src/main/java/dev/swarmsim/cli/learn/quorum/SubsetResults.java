@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.learn.quorum;
 
-import dev.swarmsim.simulator.subsets.QuorumExperiment;
+import dev.swarmsim.simulator.runner.subsets.QuorumExperiment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

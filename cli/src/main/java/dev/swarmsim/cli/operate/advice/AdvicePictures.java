@@ -2,8 +2,8 @@ package dev.swarmsim.cli.operate.advice;
 
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
-import dev.swarmsim.simulator.cluster.meter.Period;
-import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.base.text.Prose;
+import dev.swarmsim.simulator.runner.meter.Period;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

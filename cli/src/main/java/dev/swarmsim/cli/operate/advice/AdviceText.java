@@ -6,7 +6,7 @@ import dev.swarmsim.cli.text.WordWrap;
 import dev.swarmsim.simulator.advice.Advice;
 import dev.swarmsim.simulator.advice.Block;
 import dev.swarmsim.simulator.advice.Tone;
-import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.base.text.Prose;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.operate.advice;
 
 import dev.swarmsim.simulator.advice.Tone;
+import dev.swarmsim.simulator.base.text.Prose;
 import dev.swarmsim.simulator.report.Html;
-import dev.swarmsim.simulator.text.Prose;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.stream.Collectors;

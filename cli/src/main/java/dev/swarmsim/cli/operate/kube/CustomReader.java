@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.operate.kube;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.imported.HiddenValues;
-import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
+import dev.swarmsim.simulator.engine.imported.ImportException;
 import dev.swarmsim.simulator.kube.imported.CustomCollector;
 import dev.swarmsim.simulator.kube.imported.CustomDefinition;
 import dev.swarmsim.simulator.kube.imported.CustomObject;

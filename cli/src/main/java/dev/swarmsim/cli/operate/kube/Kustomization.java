@@ -3,7 +3,7 @@ package dev.swarmsim.cli.operate.kube;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
-import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.engine.imported.ImportException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,2 @@
-/**
- * The command {@code import} for Kubernetes, which it reads through the kubectl of the user.
- *
- * <p>Internal: not a supported API.
- */
+/** The command {@code import} for Kubernetes, which it reads through the kubectl of the user. */
 package dev.swarmsim.cli.operate.kube;

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.operate.remote;
 
-import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.engine.imported.ImportException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

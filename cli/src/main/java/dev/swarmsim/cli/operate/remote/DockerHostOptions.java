@@ -1,10 +1,10 @@
 package dev.swarmsim.cli.operate.remote;
 
-import dev.swarmsim.simulator.imported.ImportException;
-import dev.swarmsim.simulator.imported.JsonTree;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
+import dev.swarmsim.simulator.engine.imported.ImportException;
+import dev.swarmsim.simulator.engine.imported.JsonTree;
 import dev.swarmsim.simulator.scenario.FileText;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

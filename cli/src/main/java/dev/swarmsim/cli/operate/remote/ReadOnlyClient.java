@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.operate.remote;
 
-import dev.swarmsim.simulator.imported.ImportException;
-import dev.swarmsim.simulator.imported.source.EngineQueries;
-import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.engine.imported.ImportException;
+import dev.swarmsim.simulator.engine.imported.source.EngineQueries;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;

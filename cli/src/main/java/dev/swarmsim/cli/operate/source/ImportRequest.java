@@ -2,9 +2,9 @@ package dev.swarmsim.cli.operate.source;
 
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.text.IoErrorText;
-import dev.swarmsim.simulator.imported.HashKeys;
-import dev.swarmsim.simulator.imported.HiddenValues;
-import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.engine.imported.HashKeys;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
+import dev.swarmsim.simulator.engine.imported.ImportException;
 import dev.swarmsim.simulator.scenario.FileLimit;
 import java.io.IOException;
 import java.nio.file.Path;

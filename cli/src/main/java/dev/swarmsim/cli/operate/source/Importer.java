@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.operate.source;
 
-import dev.swarmsim.simulator.imported.ImportException;
-import dev.swarmsim.simulator.outage.EventImport;
+import dev.swarmsim.simulator.advice.outage.EventImport;
+import dev.swarmsim.simulator.engine.imported.ImportException;
 import java.util.List;
 
 /** Reads the real clusters of one orchestrator. */

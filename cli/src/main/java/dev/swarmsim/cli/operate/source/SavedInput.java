@@ -2,11 +2,11 @@ package dev.swarmsim.cli.operate.source;
 
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.text.IoErrorText;
-import dev.swarmsim.simulator.archive.ArchiveFiles;
-import dev.swarmsim.simulator.archive.UnsupportedInputException;
-import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.base.archive.ArchiveFiles;
+import dev.swarmsim.simulator.base.archive.UnsupportedInputException;
+import dev.swarmsim.simulator.base.text.Prose;
+import dev.swarmsim.simulator.engine.imported.ImportException;
 import dev.swarmsim.simulator.scenario.FileText;
-import dev.swarmsim.simulator.text.Prose;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.EOFException;

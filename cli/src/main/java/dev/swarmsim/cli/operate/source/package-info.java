@@ -1,6 +1,2 @@
-/**
- * What the command {@code import} shares with the importer of each orchestrator.
- *
- * <p>Internal: not a supported API.
- */
+/** What the command {@code import} shares with the importer of each orchestrator. */
 package dev.swarmsim.cli.operate.source;

@@ -1,6 +1,2 @@
-/**
- * The command {@code import} for a swarm.
- *
- * <p>Internal: not a supported API.
- */
+/** The command {@code import} for a swarm. */
 package dev.swarmsim.cli.operate.swarm;

@@ -3,7 +3,7 @@ package dev.swarmsim.cli.testing.answers;
 import dev.swarmsim.cli.input.ScenarioLink;
 import dev.swarmsim.cli.testing.answers.AnswerFiles.HandedIn;
 import dev.swarmsim.cli.testing.answers.AnswerFiles.Heading;
-import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.base.text.Prose;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,19 +1,19 @@
 package dev.swarmsim.cli.testing.answers;
 
 import dev.swarmsim.cli.input.ScenarioLink;
-import dev.swarmsim.simulator.cluster.exercise.ExerciseMatch;
+import dev.swarmsim.simulator.base.text.Prose;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.runner.exercise.ExerciseMatch;
+import dev.swarmsim.simulator.runner.verdict.ExerciseVerdict;
+import dev.swarmsim.simulator.runner.verdict.RunVerdict;
+import dev.swarmsim.simulator.runner.verdict.ScenarioRun;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
-import dev.swarmsim.simulator.text.Prose;
-import dev.swarmsim.simulator.text.VirtualTimes;
-import dev.swarmsim.simulator.verdict.ExerciseVerdict;
-import dev.swarmsim.simulator.verdict.RunVerdict;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

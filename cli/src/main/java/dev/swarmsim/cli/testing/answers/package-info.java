@@ -2,7 +2,5 @@
  * {@code run --answers}, which marks the answers to an exercise. {@code AnswerFiles} and {@code
  * AnswerText} find the links, {@code Marker} plays the lines of each in the teacher's own scenario,
  * and {@code Marking} prints the rows.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.cli.testing.answers;

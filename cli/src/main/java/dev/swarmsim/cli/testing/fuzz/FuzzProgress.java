@@ -1,7 +1,7 @@
 package dev.swarmsim.cli.testing.fuzz;
 
+import dev.swarmsim.simulator.base.text.Prose;
 import dev.swarmsim.simulator.campaign.CampaignTotals;
-import dev.swarmsim.simulator.text.Prose;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -2,10 +2,10 @@ package dev.swarmsim.cli.testing.fuzz;
 
 import dev.swarmsim.cli.command.ExitCode;
 import dev.swarmsim.cli.command.UserErrorException;
+import dev.swarmsim.simulator.base.text.Prose;
 import dev.swarmsim.simulator.campaign.Shard;
 import dev.swarmsim.simulator.campaign.ShardPlan;
 import dev.swarmsim.simulator.campaign.ShardStatus;
-import dev.swarmsim.simulator.text.Prose;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;

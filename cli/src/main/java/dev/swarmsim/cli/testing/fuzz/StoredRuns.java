@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.testing.fuzz;
 
-import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.base.stored.Build;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 /**
  * The {@code fuzz} command. {@code FuzzRunner} runs a campaign, {@code ShardPublisher} and {@code
- * FuzzMerge} spread it over machines, and {@code FuzzOutcome} prints the result. Internal: not a
- * supported API.
+ * FuzzMerge} spread it over machines, and {@code FuzzOutcome} prints the result.
  */
 package dev.swarmsim.cli.testing.fuzz;

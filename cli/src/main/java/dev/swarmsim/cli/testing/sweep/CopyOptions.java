@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.testing.sweep;
 
-import dev.swarmsim.server.sweep.SweepException;
+import dev.swarmsim.sweep.SweepException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

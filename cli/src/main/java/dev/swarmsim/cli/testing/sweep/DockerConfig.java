@@ -1,9 +1,9 @@
 package dev.swarmsim.cli.testing.sweep;
 
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
-import dev.swarmsim.simulator.text.json.JsonView;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
+import dev.swarmsim.simulator.base.text.json.JsonView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.swarmsim.cli.testing.sweep;
 
-import dev.swarmsim.server.sweep.Program;
+import dev.swarmsim.sweep.Program;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.testing.sweep;
 
 import dev.swarmsim.server.kube.Kubeconfig;
-import dev.swarmsim.server.sweep.Program;
-import dev.swarmsim.server.sweep.SweepException;
+import dev.swarmsim.sweep.Program;
+import dev.swarmsim.sweep.SweepException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.swarmsim.cli.testing.sweep;
 
-import dev.swarmsim.server.sweep.SweepException;
+import dev.swarmsim.simulator.base.text.Prose;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
-import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.sweep.SweepException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;

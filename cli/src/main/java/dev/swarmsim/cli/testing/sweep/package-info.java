@@ -32,7 +32,5 @@
  *   <li>{@code git push} goes to a clone of the remote, or fails ({@code GitRemotes}).
  *   <li>A {@code FileSnapshot} finds the originals that have changed anyway, for the report.
  * </ol>
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.cli.testing.sweep;

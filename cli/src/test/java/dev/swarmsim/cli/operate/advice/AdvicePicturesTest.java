@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.advice.Block;
-import dev.swarmsim.simulator.cluster.meter.Period;
+import dev.swarmsim.simulator.runner.meter.Period;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.command.CliContext;
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.archive.Tar;
-import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.Tar;
+import dev.swarmsim.simulator.engine.imported.ImportException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.cli.input.BuiltInScenarios;
 import dev.swarmsim.cli.input.ScenarioLink;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

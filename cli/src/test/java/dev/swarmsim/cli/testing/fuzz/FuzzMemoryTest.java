@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.cli.Main;
 import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.simulator.base.stored.Build;
 import dev.swarmsim.simulator.campaign.CampaignRun;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.campaign.LogHeader;
 import dev.swarmsim.simulator.campaign.ResultLog;
 import dev.swarmsim.simulator.campaign.RunRecord;
-import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

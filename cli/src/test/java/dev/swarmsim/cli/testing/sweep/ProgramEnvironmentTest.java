@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.server.sweep.Program;
-import dev.swarmsim.server.sweep.SweepException;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.sweep.Program;
+import dev.swarmsim.sweep.SweepException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.swarmsim.cli.TestTerminal;
 import dev.swarmsim.cli.command.WorldSimulator;
 import dev.swarmsim.server.kube.Kubeconfig;
-import dev.swarmsim.server.sweep.SweepException;
+import dev.swarmsim.sweep.SweepException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.swarmsim.server.sweep.Program;
-import dev.swarmsim.server.sweep.SweepException;
+import dev.swarmsim.sweep.Program;
+import dev.swarmsim.sweep.SweepException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.StringWriter;

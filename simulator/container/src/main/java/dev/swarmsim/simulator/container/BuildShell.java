@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
-import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.FileTrees;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.shell.Identity;
 import dev.swarmsim.simulator.container.shell.ProcessContext;
@@ -10,7 +10,7 @@ import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.container.utility.Utilities;
 import dev.swarmsim.simulator.engine.EngineContent;
 import dev.swarmsim.simulator.engine.LogLine;
-import dev.swarmsim.simulator.image.ImageConfig;
+import dev.swarmsim.simulator.engine.image.ImageConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

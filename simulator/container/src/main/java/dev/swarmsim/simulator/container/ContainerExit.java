@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.json.ContainerSettings;
+import dev.swarmsim.simulator.engine.json.ContainerSettings;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.ArrayList;
 import java.util.List;

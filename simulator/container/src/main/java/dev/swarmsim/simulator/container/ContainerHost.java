@@ -2,14 +2,14 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.base.time.ChangeCounter;
+import dev.swarmsim.simulator.base.time.EventQueue;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.time.ChangeCounter;
-import dev.swarmsim.simulator.time.EventQueue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

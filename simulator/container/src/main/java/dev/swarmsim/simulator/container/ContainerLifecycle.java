@@ -3,6 +3,8 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.HealthCheck;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.base.time.WorldPart;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.settings.StartChecks;
 import dev.swarmsim.simulator.container.shell.ProgramRule;
 import dev.swarmsim.simulator.container.shell.Shell;
@@ -14,11 +16,9 @@ import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.LogEntry;
 import dev.swarmsim.simulator.engine.LogLine;
-import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.engine.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.Distribution;
-import dev.swarmsim.simulator.time.WorldPart;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -349,20 +349,17 @@ public final class ContainerLifecycle {
     return processes.exec(plan, directory, reader, ProgramRule.Role.USER);
   }
 
-  /** Opens the container for a shell of the terminal. Internal: not a supported API. */
+  /** Opens the container for a shell of the terminal. */
   public EnteredContainer enter(ExecPlan plan, String directory) {
     return new EnteredContainer(processes, host, plan, directory);
   }
 
-  /** Runs the command of a kubelet's probe or hook. Internal: not a supported API. */
+  /** Runs the command of a kubelet's probe or hook. */
   public ExecProcess probe(ExecPlan plan, ExecReader reader) {
     return processes.exec(plan, "", reader, ProgramRule.Role.PROBE);
   }
 
-  /**
-   * Returns the result of a kubelet's probe now, if the scenario gives it. Internal: not a
-   * supported API.
-   */
+  /** Returns the result of a kubelet's probe now, if the scenario gives it. */
   public Optional<ScriptedProbes.Result> scriptedProbe() {
     if (scripted.isEmpty()) {
       scripted = behaviour.health().map(model -> new ScriptedProbes(model, random.apply("health")));
@@ -372,37 +369,31 @@ public final class ContainerLifecycle {
 
   /**
    * Returns for how long a {@link #scriptedProbe} that has passed keeps passing; empty if there was
-   * none. Internal: not a supported API.
+   * none.
    */
   public Optional<Long> scriptedProbesPassForNanos(long timeoutNanos) {
     return scripted.map(probes -> probes.passesUntilNanos(timeoutNanos) - processes.ageNanos());
   }
 
-  /**
-   * Returns for how long the main process changes nothing without an event. Internal: not a
-   * supported API.
-   */
+  /** Returns for how long the main process changes nothing without an event. */
   public long idleForNanos() {
     return processes.wakesNanos() - processes.ageNanos();
   }
 
   /**
    * Returns what the container's command needs and the simulation lacks, such as "the program
-   * perl". Internal: not a supported API.
+   * perl".
    */
   public Optional<String> assumption() {
     return processes.assumption();
   }
 
-  /**
-   * Returns whether that is assumed to keep running, and not to succeed. Internal: not a supported
-   * API.
-   */
+  /** Returns whether that is assumed to keep running, and not to succeed. */
   public boolean assumesServer() {
     return processes.assumesServer();
   }
 
-  /** Returns {@link #assumption} and its outcome as a sentence. Internal: not a supported API. */
+  /** Returns {@link #assumption} and its outcome as a sentence. */
   public Optional<String> describeAssumption() {
     String outcome = assumesServer() ? "keeps running" : "succeeds after 1s";
     return assumption()
@@ -410,24 +401,22 @@ public final class ContainerLifecycle {
             "swarmsim cannot run %s, and assumes that it %s".formatted(unknown, outcome));
   }
 
-  /**
-   * Returns what its command has needed and the simulation lacks. Internal: not a supported API.
-   */
+  /** Returns what its command has needed and the simulation lacks. */
   public Optional<Gap> gap() {
     return processes.gap();
   }
 
-  /** Returns why its real log may have more. Internal: not a supported API. */
+  /** Returns why its real log may have more. */
   public Optional<Gap> gapOfLog() {
     return container().flatMap(known -> processes.undone().ofLog());
   }
 
-  /** Records a detached exec that is not simulated. Internal: not a supported API. */
+  /** Records a detached exec that is not simulated. */
   public void skipped(Gap gap) {
     processes.undone().detachedStopped(gap);
   }
 
-  /** Returns false if the container is known to lack a program. Internal: not a supported API. */
+  /** Returns false if the container is known to lack a program. */
   public boolean mayHaveProgram(String name) {
     return !Shell.isBuiltin(name) && !ProgramRules.execLacksProgram(name, processes);
   }

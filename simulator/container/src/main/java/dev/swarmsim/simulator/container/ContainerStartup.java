@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.catalog.PublicImage;
 import dev.swarmsim.simulator.container.settings.CreateChecks;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ContainerPlan;
@@ -11,7 +10,8 @@ import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.RegistryAddress;
 import dev.swarmsim.simulator.engine.RegistryLogin;
-import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.engine.catalog.PublicImage;
+import dev.swarmsim.simulator.engine.image.Image;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.HexFormat;
 import java.util.Optional;

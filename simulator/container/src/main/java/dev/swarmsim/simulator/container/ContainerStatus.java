@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.container;
 
+import dev.swarmsim.simulator.base.time.ChangeCounter;
+import dev.swarmsim.simulator.base.time.WorldPart;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.time.ChangeCounter;
-import dev.swarmsim.simulator.time.WorldPart;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container;
 
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.files.MountTable;
@@ -8,7 +9,6 @@ import dev.swarmsim.simulator.container.shell.MachineProgram;
 import dev.swarmsim.simulator.container.shell.SystemView;
 import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.container.utility.Utilities;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container;
 
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileLayer;
 import dev.swarmsim.simulator.container.files.FileStore;
@@ -9,7 +10,6 @@ import dev.swarmsim.simulator.container.shell.StandardInput;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ExecPlan;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.SortedMap;
 
 /**
  * A running container as a line of the terminal sees it from within. The line reads and changes its
- * files directly, and uses its network. Internal: not a supported API.
+ * files directly, and uses its network.
  */
 public final class EnteredContainer implements FileStore {
   /** A start time after every change of the container, so that the line sees all of them. */

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.HealthCheck;
+import dev.swarmsim.simulator.base.text.GoDuration;
 import dev.swarmsim.simulator.engine.HealthLog;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import dev.swarmsim.simulator.text.GoDuration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;

@@ -1,16 +1,16 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
-import dev.swarmsim.simulator.catalog.CatalogEntry;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.settings.ForeignPrograms;
 import dev.swarmsim.simulator.container.settings.StartChecks;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.image.Image;
-import dev.swarmsim.simulator.image.ImageConfig;
-import dev.swarmsim.simulator.imported.HiddenValues;
-import dev.swarmsim.simulator.registry.Htpasswd;
+import dev.swarmsim.simulator.engine.catalog.CatalogEntry;
+import dev.swarmsim.simulator.engine.image.Image;
+import dev.swarmsim.simulator.engine.image.ImageConfig;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
+import dev.swarmsim.simulator.engine.registry.Htpasswd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -271,7 +271,7 @@ public final class ImageProgram {
   /**
    * Returns whether the container is known not to listen on a port: it runs the server of a
    * well-known image, and has no configuration that may name the port. A health check or a probe
-   * assumes a server on any other port. Internal: not a supported API.
+   * assumes a server on any other port.
    */
   public boolean rulesOut(int port) {
     return !mayListenOn(port)
@@ -281,7 +281,7 @@ public final class ImageProgram {
 
   /**
    * Returns whether it is known to listen on a port: it runs the server of a well-known image that
-   * exposes the port, and nothing may have moved that. Internal: not a supported API.
+   * exposes the port, and nothing may have moved that.
    */
   public boolean surelyListensOn(int port) {
     return image.config().ports().contains(port + "/tcp")

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.container;
 
-import dev.swarmsim.simulator.catalog.PublicImage;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.image.Image;
-import dev.swarmsim.simulator.image.Layer;
+import dev.swarmsim.simulator.engine.catalog.PublicImage;
+import dev.swarmsim.simulator.engine.image.Image;
+import dev.swarmsim.simulator.engine.image.Layer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container;
 
-import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.base.time.EventQueue;
 import java.util.function.LongSupplier;
 
 /** Timer with at most one pending action; scheduling another cancels the previous one. */

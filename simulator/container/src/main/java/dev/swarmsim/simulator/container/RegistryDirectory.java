@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.container;
 
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.catalog.CatalogEntry;
+import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.RegistryAddress;
-import dev.swarmsim.simulator.image.Layer;
-import dev.swarmsim.simulator.registry.Htpasswd;
-import dev.swarmsim.simulator.registry.RegistryServer;
+import dev.swarmsim.simulator.engine.catalog.CatalogEntry;
+import dev.swarmsim.simulator.engine.image.Layer;
+import dev.swarmsim.simulator.engine.registry.Htpasswd;
+import dev.swarmsim.simulator.engine.registry.RegistryServer;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.image.ImageConfig;
-import dev.swarmsim.simulator.registry.RegistryRequest;
-import dev.swarmsim.simulator.registry.RegistryResponse;
-import dev.swarmsim.simulator.registry.RegistryServer;
+import dev.swarmsim.simulator.engine.image.ImageConfig;
+import dev.swarmsim.simulator.engine.registry.RegistryRequest;
+import dev.swarmsim.simulator.engine.registry.RegistryResponse;
+import dev.swarmsim.simulator.engine.registry.RegistryServer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

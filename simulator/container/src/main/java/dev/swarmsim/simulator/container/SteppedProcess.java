@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.container;
 
+import dev.swarmsim.simulator.base.time.WorldPart;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.MountTable;
 import dev.swarmsim.simulator.container.shell.Shell;
-import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

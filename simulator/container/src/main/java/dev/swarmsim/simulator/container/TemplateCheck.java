@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskSpec;
-import dev.swarmsim.simulator.template.TemplateException;
+import dev.swarmsim.simulator.base.template.TemplateException;
 import java.util.Optional;
 
 /**

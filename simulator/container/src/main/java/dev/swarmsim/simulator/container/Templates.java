@@ -3,11 +3,11 @@ package dev.swarmsim.simulator.container;
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Task;
+import dev.swarmsim.simulator.base.template.GoTemplate;
+import dev.swarmsim.simulator.base.template.Struct;
+import dev.swarmsim.simulator.base.template.TemplateException;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.template.GoTemplate;
-import dev.swarmsim.simulator.template.Struct;
-import dev.swarmsim.simulator.template.TemplateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +41,7 @@ public final class Templates {
     return new Templates(task, machine.name(), machine.host().platform()).filled();
   }
 
-  /**
-   * Returns a task's mounts on a host, with their templates expanded. Internal: not a supported
-   * API.
-   */
+  /** Returns a task's mounts on a host, with their templates expanded. */
   public static List<Mount> mounts(Task task, String host) {
     if (task.getSpec().getContainer().getMountsCount() == 0) {
       return List.of();

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.container.shell.ScriptCommands;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.utility.Utilities;
@@ -8,7 +9,6 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.PodLabels;
 import dev.swarmsim.simulator.scenario.Behaviour;
-import dev.swarmsim.simulator.wording.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -27,7 +27,6 @@
  * <p>Each use of randomness has its own stream, named after the machine, the slot and the number of
  * earlier containers in it, so an additional container does not affect the rest.
  *
- * <p>No real process is started, and this package decides neither placement nor restarts. Internal:
- * not a supported API.
+ * <p>No real process is started, and this package decides neither placement nor restarts.
  */
 package dev.swarmsim.simulator.container;

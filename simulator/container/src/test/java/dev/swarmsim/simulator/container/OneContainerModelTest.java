@@ -7,7 +7,7 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.engine.PodLabels;
-import dev.swarmsim.simulator.json.ContainerCreateJson;
+import dev.swarmsim.simulator.engine.json.ContainerCreateJson;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.agent.ContainerEvent;
+import dev.swarmsim.simulator.base.time.EventQueue;
+import dev.swarmsim.simulator.base.time.RandomStreams;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.time.EventQueue;
-import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

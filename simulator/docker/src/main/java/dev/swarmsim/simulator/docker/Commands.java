@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.compose.ComposeCommand;
@@ -14,7 +15,6 @@ import dev.swarmsim.simulator.docker.swarm.SwarmCommands;
 import dev.swarmsim.simulator.docker.system.SystemCommands;
 import dev.swarmsim.simulator.docker.volume.VolumeCommands;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.wording.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

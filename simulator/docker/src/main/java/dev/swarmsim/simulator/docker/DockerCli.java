@@ -3,7 +3,9 @@ package dev.swarmsim.simulator.docker;
 import dev.swarmsim.scheduler.TieBreak;
 import dev.swarmsim.scheduler.model.NetworkSpec;
 import dev.swarmsim.scheduler.model.ServiceSpec;
-import dev.swarmsim.simulator.archive.ArchiveException;
+import dev.swarmsim.simulator.base.archive.ArchiveException;
+import dev.swarmsim.simulator.base.time.VirtualClock;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.CommandStreams;
 import dev.swarmsim.simulator.docker.command.DockerException;
@@ -11,15 +13,13 @@ import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.StackDefinition;
 import dev.swarmsim.simulator.docker.command.UserEnvironment;
 import dev.swarmsim.simulator.docker.command.UserFiles;
+import dev.swarmsim.simulator.docker.stackfile.ComposeException;
+import dev.swarmsim.simulator.docker.stackfile.StackConverter;
+import dev.swarmsim.simulator.docker.stackfile.UnsetVariable;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.EngineLostException;
 import dev.swarmsim.simulator.engine.RegistryLogin;
-import dev.swarmsim.simulator.stack.ComposeException;
-import dev.swarmsim.simulator.stack.StackConverter;
-import dev.swarmsim.simulator.stack.UnsetVariable;
-import dev.swarmsim.simulator.time.VirtualClock;
-import dev.swarmsim.simulator.wording.Gap;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,8 +93,7 @@ public final class DockerCli {
   }
 
   /**
-   * Starts a command of a shell, which has its variables, files and streams. Internal: not a
-   * supported API.
+   * Starts a command of a shell, which has its variables, files and streams.
    *
    * @return the command, whose result has no output
    */
@@ -119,7 +118,7 @@ public final class DockerCli {
     return running;
   }
 
-  /** Returns the logins of its user. Internal: not a supported API. */
+  /** Returns the logins of its user. */
   public Map<String, RegistryLogin> logins() {
     return files.logins();
   }
@@ -222,13 +221,13 @@ public final class DockerCli {
 
     /**
      * Returns whether the command has failed only with errors that had no effect. Earlier requests
-     * of it may have had one. Internal: not a supported API.
+     * of it may have had one.
      */
     public boolean wasRejected() {
       return rejected;
     }
 
-    /** Returns what a command without a shell has lacked. Internal: not a supported API. */
+    /** Returns what a command without a shell has lacked. */
     public Optional<Gap> gap() {
       return context.streams() instanceof KeptOutput kept
           ? kept.gaps().stream().max(Comparator.comparing(Gap::effect))

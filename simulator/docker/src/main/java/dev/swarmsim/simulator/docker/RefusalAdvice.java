@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
-import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.base.text.Suggestions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.docker;
 
 import dev.swarmsim.simulator.docker.command.UserEnvironment;
+import dev.swarmsim.simulator.docker.stackfile.ComposeException;
+import dev.swarmsim.simulator.docker.stackfile.ComposeLoader;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
-import dev.swarmsim.simulator.stack.ComposeException;
-import dev.swarmsim.simulator.stack.ComposeLoader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -10,11 +10,11 @@
  * {@code NodeCommands}.
  *
  * <p>These packages do only what docker/cli does: parse flags, build requests and print results.
- * The daemon's rules are in {@link dev.swarmsim.simulator.dockerd.Dockerd}, shared with the Engine
- * API.
+ * The daemon's rules are in {@link dev.swarmsim.simulator.engine.dockerd.Dockerd}, shared with the
+ * Engine API.
  *
  * <p>Texts, tables and exit codes are those of docker 28.2 against Engine 20.10. Commands that are
  * not simulated, such as {@code buildx}, fail with a message that starts with "swarmsim does not
- * simulate", so that a gap is not taken for Docker's behaviour. Internal: not a supported API.
+ * simulate", so that a gap is not taken for Docker's behaviour.
  */
 package dev.swarmsim.simulator.docker;

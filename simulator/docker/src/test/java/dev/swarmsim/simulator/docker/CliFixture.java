@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.docker;
 
+import dev.swarmsim.simulator.base.time.EventQueue;
+import dev.swarmsim.simulator.base.time.VirtualClock;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
-import dev.swarmsim.simulator.time.EventQueue;
-import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;

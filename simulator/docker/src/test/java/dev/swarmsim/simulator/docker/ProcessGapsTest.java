@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.docker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.docker.command.CommandStreams;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineExecs;
 import dev.swarmsim.simulator.engine.ExecReader;
-import dev.swarmsim.simulator.wording.Gap;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

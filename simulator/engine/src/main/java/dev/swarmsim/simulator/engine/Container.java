@@ -277,13 +277,13 @@ public record Container(
         restarts);
   }
 
-  /** Returns the command and arguments of its spec. Internal: not a supported API. */
+  /** Returns the command and arguments of its spec. */
   public List<String> givenCommand() {
     var spec = task.getSpec().getContainer();
     return Stream.concat(spec.getCommandList().stream(), spec.getArgsList().stream()).toList();
   }
 
-  /** Returns the variables of its spec, as {@code NAME=VALUE}. Internal: not a supported API. */
+  /** Returns the variables of its spec, as {@code NAME=VALUE}. */
   public List<String> givenEnvironment() {
     return task.getSpec().getContainer().getEnvList();
   }

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.engine;
 
-import dev.swarmsim.simulator.wording.Phrase;
+import dev.swarmsim.simulator.base.wording.Phrase;
 
 /** dockerd's errors for containers, execs, volumes and images. */
 public final class ContainerErrors {

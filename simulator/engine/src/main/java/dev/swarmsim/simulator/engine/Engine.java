@@ -4,9 +4,9 @@ import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.engine.image.Image;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -177,17 +177,17 @@ public interface Engine {
     return logs(containerId).stream().map(line -> new LogEntry(line, true)).toList();
   }
 
-  /** Returns why the real log of a container may have more. Internal: not a supported API. */
+  /** Returns why the real log of a container may have more. */
   default Optional<Gap> gapOfLog(String containerId) {
     return Optional.empty();
   }
 
-  /** Returns the gap at which a container has exited. Internal: not a supported API. */
+  /** Returns the gap at which a container has exited. */
   default Optional<Gap> gapOfExit(String containerId) {
     return Optional.empty();
   }
 
-  /** Like {@link #gapOfLog}, for a task on any node. Internal: not a supported API. */
+  /** Like {@link #gapOfLog}, for a task on any node. */
   default Optional<Gap> gapOfTaskLog(Task task) {
     return Optional.empty();
   }

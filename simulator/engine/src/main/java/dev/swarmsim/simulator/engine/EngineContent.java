@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.engine;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
-import dev.swarmsim.simulator.image.Image;
-import dev.swarmsim.simulator.wording.Gap;
+import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.engine.image.Image;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +71,7 @@ public interface EngineContent {
     return false;
   }
 
-  /** Returns why the real container may have other files. Internal: not a supported API. */
+  /** Returns why the real container may have other files. */
   default Optional<Gap> gapOfFiles(Container container) {
     return Optional.empty();
   }

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.engine;
 
-import dev.swarmsim.simulator.wording.Gap;
+import dev.swarmsim.simulator.base.wording.Gap;
 import java.util.Optional;
 
 /**
@@ -36,7 +36,7 @@ public final class EngineException extends RuntimeException {
     this.missingContainer = missingContainer;
   }
 
-  /** Returns the error for what is not simulated. Internal: not a supported API. */
+  /** Returns the error for what is not simulated. */
   public static EngineException notSimulated(int status, String message) {
     return new EngineException(
         status, message, false, Optional.of(new Gap(message)), Optional.empty());
@@ -56,17 +56,17 @@ public final class EngineException extends RuntimeException {
     return status;
   }
 
-  /** Returns whether the request certainly had no effect. Internal: not a supported API. */
+  /** Returns whether the request certainly had no effect. */
   public boolean isRejection() {
     return rejection;
   }
 
-  /** Returns what the request needs and is not simulated. Internal: not a supported API. */
+  /** Returns what the request needs and is not simulated. */
   public Optional<Gap> gap() {
     return gap;
   }
 
-  /** Returns the reference that has matched no container. Internal: not a supported API. */
+  /** Returns the reference that has matched no container. */
   public Optional<String> missingContainer() {
     return missingContainer;
   }

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.engine;
 
-import dev.swarmsim.simulator.wording.Phrase;
+import dev.swarmsim.simulator.base.wording.Phrase;
 
 /** Thrown when the daemon stops before it responds to a request. It has no stack trace. */
 public final class EngineLostException extends RuntimeException {

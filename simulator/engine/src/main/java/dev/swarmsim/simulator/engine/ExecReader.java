@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.engine;
 
-import dev.swarmsim.simulator.wording.Gap;
+import dev.swarmsim.simulator.base.wording.Gap;
 
 /** Receives the output and exit code of a process, in virtual time on the simulation thread. */
 public interface ExecReader {
@@ -25,11 +25,11 @@ public interface ExecReader {
 
   /**
    * Called before the end if the process has needed something that is not simulated, so that its
-   * output or exit code may differ from the real ones. Internal: not a supported API.
+   * output or exit code may differ from the real ones.
    */
   default void lacked(Gap gap) {}
 
-  /** Returns false if it discards the output, which saves events. Internal: not a supported API. */
+  /** Returns false if it discards the output, which saves events. */
   default boolean wantsOutput() {
     return !equals(DISCARD);
   }

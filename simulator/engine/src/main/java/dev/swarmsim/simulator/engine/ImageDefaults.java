@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.engine;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.image.Image;
-import dev.swarmsim.simulator.image.ImageConfig;
+import dev.swarmsim.simulator.engine.image.Image;
+import dev.swarmsim.simulator.engine.image.ImageConfig;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

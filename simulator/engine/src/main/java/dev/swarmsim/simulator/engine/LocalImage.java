@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.engine;
 
-import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.engine.image.Image;
 
 /**
  * An image on a node, with its content.

@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.kube;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.cluster.ReplicaCount;
-import dev.swarmsim.simulator.cluster.WorkloadEvent;
-import dev.swarmsim.simulator.cluster.WorkloadSetup;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.plane.CommittedChange;
+import dev.swarmsim.simulator.run.cluster.ReplicaCount;
+import dev.swarmsim.simulator.run.cluster.WorkloadEvent;
+import dev.swarmsim.simulator.run.cluster.WorkloadSetup;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

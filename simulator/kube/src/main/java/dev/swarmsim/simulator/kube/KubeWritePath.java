@@ -3,13 +3,13 @@ package dev.swarmsim.simulator.kube;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable.Standing;
-import dev.swarmsim.simulator.cluster.reason.FactReason;
-import dev.swarmsim.simulator.cluster.reason.WritePath;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.plane.StoreHistory;
 import dev.swarmsim.simulator.machine.Infrastructure;
-import dev.swarmsim.simulator.net.PacketFilters;
+import dev.swarmsim.simulator.machine.net.PacketFilters;
+import dev.swarmsim.simulator.run.quorum.RaftGroupTable.Standing;
+import dev.swarmsim.simulator.run.reason.FactReason;
+import dev.swarmsim.simulator.run.reason.WritePath;
 import java.util.List;
 import java.util.Optional;
 

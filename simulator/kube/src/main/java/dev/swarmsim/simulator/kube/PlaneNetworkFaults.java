@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kube;
 
 import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.simulator.base.time.WorldPart;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
@@ -8,12 +9,11 @@ import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.machine.fault.FilterInjector;
-import dev.swarmsim.simulator.net.ConnectionFilter;
-import dev.swarmsim.simulator.net.PacketFilters;
-import dev.swarmsim.simulator.net.PacketRule;
-import dev.swarmsim.simulator.net.SimAddress;
+import dev.swarmsim.simulator.machine.net.ConnectionFilter;
+import dev.swarmsim.simulator.machine.net.PacketFilters;
+import dev.swarmsim.simulator.machine.net.PacketRule;
+import dev.swarmsim.simulator.machine.net.SimAddress;
 import dev.swarmsim.simulator.scenario.SiteFault;
-import dev.swarmsim.simulator.time.WorldPart;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

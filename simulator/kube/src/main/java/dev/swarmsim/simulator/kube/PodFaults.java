@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.kube;
 
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.host.MachinePlatform;
-import dev.swarmsim.simulator.host.StandaloneContainer;
+import dev.swarmsim.simulator.container.host.MachinePlatform;
+import dev.swarmsim.simulator.container.host.StandaloneContainer;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.FaultHolds;

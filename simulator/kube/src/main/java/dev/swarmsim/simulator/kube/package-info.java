@@ -10,6 +10,5 @@
  * <p>With static pods, {@link KubeadmNode} lets the kubelet start the control plane.
  *
  * <p>All decisions are in the module {@code kubernetes}, and HTTP is in {@code server.kube}.
- * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kube;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.kubectl;
 
-import dev.swarmsim.simulator.text.GoDuration;
-import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.base.text.GoDuration;
+import dev.swarmsim.simulator.base.text.Suggestions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kubectl;
 
-import dev.swarmsim.simulator.text.Suggestions;
+import dev.swarmsim.simulator.base.text.Suggestions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.kubectl;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiView;
 import dev.swarmsim.kubernetes.schema.ResourceName;
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import dev.swarmsim.simulator.machine.CommandConsole;
 import dev.swarmsim.simulator.scenario.FileText;

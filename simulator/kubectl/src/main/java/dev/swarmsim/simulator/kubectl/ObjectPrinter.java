@@ -5,11 +5,11 @@ import dev.swarmsim.kubernetes.object.TreeJson;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.ResourceName;
 import dev.swarmsim.kubernetes.schema.TreeEncoder;
+import dev.swarmsim.simulator.base.template.GoTemplate;
+import dev.swarmsim.simulator.base.template.TemplateException;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.kubectl.text.GoYaml;
 import dev.swarmsim.simulator.kubectl.text.JsonPath;
-import dev.swarmsim.simulator.template.GoTemplate;
-import dev.swarmsim.simulator.template.TemplateException;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.Locale;
 

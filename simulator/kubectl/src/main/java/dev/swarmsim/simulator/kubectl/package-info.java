@@ -6,6 +6,5 @@
  * objects through {@code ObjectSelection}, and reaches one API server through {@code
  * ApiConnection}. The cluster supplies that server as an {@code ApiEndpoint}. In the shell of a
  * machine, a run also has a {@code CommandConsole} and the {@code UserConfig} of its user.
- * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kubectl;

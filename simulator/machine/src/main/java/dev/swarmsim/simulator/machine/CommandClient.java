@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.machine;
 
-import dev.swarmsim.simulator.wording.Gap;
+import dev.swarmsim.simulator.base.wording.Gap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -34,7 +34,7 @@ public interface CommandClient {
     return run(machine, line);
   }
 
-  /** Receives what the result of a command does not tell. Internal: not a supported API. */
+  /** Receives what the result of a command does not tell. */
   interface Findings {
     Findings NONE = new Findings() {};
 
@@ -45,7 +45,7 @@ public interface CommandClient {
     default void lacked(Gap gap) {}
   }
 
-  /** Like {@link #runWatching}, with findings before the result. Internal: not a supported API. */
+  /** Like {@link #runWatching}, with findings before the result. */
   default CompletableFuture<Result> runJudging(
       String machine, String line, Consumer<Result> clients, Findings findings) {
     return runWatching(machine, line, clients);

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.machine;
 
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.machine;
 
-import dev.swarmsim.simulator.time.EventQueue;
+import dev.swarmsim.simulator.base.time.EventQueue;
 import java.util.function.LongSupplier;
 
 /**

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.machine;
 
+import dev.swarmsim.simulator.base.text.ByteSizes;
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.text.ByteSizes;
-import dev.swarmsim.simulator.text.Durations;
 import java.util.List;
 import java.util.stream.Collectors;
 

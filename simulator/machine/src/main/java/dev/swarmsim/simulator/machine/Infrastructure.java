@@ -1,16 +1,16 @@
 package dev.swarmsim.simulator.machine;
 
-import dev.swarmsim.simulator.disk.SimDisk;
+import dev.swarmsim.simulator.base.time.ChangeCounter;
+import dev.swarmsim.simulator.base.time.EventQueue;
+import dev.swarmsim.simulator.base.time.LocalClock;
+import dev.swarmsim.simulator.base.time.RandomStreams;
+import dev.swarmsim.simulator.base.time.VirtualClock;
+import dev.swarmsim.simulator.base.time.WorldPart;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
-import dev.swarmsim.simulator.net.ProcessWires;
-import dev.swarmsim.simulator.net.SimNetwork;
+import dev.swarmsim.simulator.machine.disk.SimDisk;
+import dev.swarmsim.simulator.machine.net.ProcessWires;
+import dev.swarmsim.simulator.machine.net.SimNetwork;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.time.ChangeCounter;
-import dev.swarmsim.simulator.time.EventQueue;
-import dev.swarmsim.simulator.time.LocalClock;
-import dev.swarmsim.simulator.time.RandomStreams;
-import dev.swarmsim.simulator.time.VirtualClock;
-import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.machine;
 
 import dev.swarmsim.raft.transport.LinkConfig;
-import dev.swarmsim.simulator.net.DatagramMessage;
-import dev.swarmsim.simulator.net.DatagramModel;
-import dev.swarmsim.simulator.net.DatagramWires;
-import dev.swarmsim.simulator.net.DirectWires;
-import dev.swarmsim.simulator.net.ProcessWires;
-import dev.swarmsim.simulator.net.SimNetwork;
-import dev.swarmsim.simulator.net.WiresProvider;
+import dev.swarmsim.simulator.machine.net.DatagramMessage;
+import dev.swarmsim.simulator.machine.net.DatagramModel;
+import dev.swarmsim.simulator.machine.net.DatagramWires;
+import dev.swarmsim.simulator.machine.net.DirectWires;
+import dev.swarmsim.simulator.machine.net.ProcessWires;
+import dev.swarmsim.simulator.machine.net.SimNetwork;
+import dev.swarmsim.simulator.machine.net.WiresProvider;
 import dev.swarmsim.simulator.scenario.ClockModel;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.NetworkModel;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.machine;
 
-import dev.swarmsim.simulator.net.LinkSet;
+import dev.swarmsim.simulator.machine.net.LinkSet;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.Fault;
 

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.machine;
 
-import dev.swarmsim.simulator.disk.SimDisk;
+import dev.swarmsim.simulator.base.time.WorldPart;
+import dev.swarmsim.simulator.machine.disk.SimDisk;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.machine;
 
-import dev.swarmsim.simulator.net.NodeGate;
-import dev.swarmsim.simulator.time.ChangeCounter;
-import dev.swarmsim.simulator.time.EventQueue;
-import dev.swarmsim.simulator.time.LocalClock;
-import dev.swarmsim.simulator.time.VirtualClock;
+import dev.swarmsim.simulator.base.time.ChangeCounter;
+import dev.swarmsim.simulator.base.time.EventQueue;
+import dev.swarmsim.simulator.base.time.LocalClock;
+import dev.swarmsim.simulator.base.time.VirtualClock;
+import dev.swarmsim.simulator.machine.net.NodeGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

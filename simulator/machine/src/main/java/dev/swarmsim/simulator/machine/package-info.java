@@ -13,7 +13,6 @@
  * and {@link NodeSoftware}. The sub-packages inject faults, whose result is an {@link Injection},
  * host a Raft member, and check Raft groups.
  *
- * <p>Nothing here knows Swarm, starts a thread or reads the real clock. Internal: not a supported
- * API.
+ * <p>Nothing here knows Swarm, starts a thread or reads the real clock.
  */
 package dev.swarmsim.simulator.machine;

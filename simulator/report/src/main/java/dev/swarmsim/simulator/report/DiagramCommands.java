@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.run.CommandEnd;
+import dev.swarmsim.simulator.run.diagram.DiagramRows;
 import dev.swarmsim.simulator.scenario.Action;
 import java.util.LinkedHashMap;
 import java.util.List;

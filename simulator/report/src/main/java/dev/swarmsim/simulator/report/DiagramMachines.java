@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cluster.ClusterView;
-import dev.swarmsim.simulator.cluster.NodeStates;
-import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
-import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
-import dev.swarmsim.simulator.disk.DiskFaultState;
-import dev.swarmsim.simulator.net.LinkId;
-import dev.swarmsim.simulator.net.LinkSet;
+import dev.swarmsim.simulator.base.time.WorldPart;
+import dev.swarmsim.simulator.machine.disk.DiskFaultState;
+import dev.swarmsim.simulator.machine.net.LinkId;
+import dev.swarmsim.simulator.machine.net.LinkSet;
 import dev.swarmsim.simulator.run.WorldChange;
+import dev.swarmsim.simulator.run.cluster.ClusterView;
+import dev.swarmsim.simulator.run.cluster.NodeStates;
+import dev.swarmsim.simulator.run.diagram.DiagramRows;
+import dev.swarmsim.simulator.run.diagram.DiagramWorkloads;
 import dev.swarmsim.simulator.scenario.expression.Facts;
-import dev.swarmsim.simulator.time.WorldPart;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

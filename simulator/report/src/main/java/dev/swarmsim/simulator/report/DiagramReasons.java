@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cluster.Explainer;
-import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
-import dev.swarmsim.simulator.cluster.diagram.ObjectDrawing;
-import dev.swarmsim.simulator.explain.ElectionHistory;
-import dev.swarmsim.simulator.explain.ElectionRecorder;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.run.diagram.DiagramRows;
+import dev.swarmsim.simulator.run.diagram.ObjectDrawing;
+import dev.swarmsim.simulator.run.explain.ElectionHistory;
+import dev.swarmsim.simulator.run.explain.ElectionRecorder;
+import dev.swarmsim.simulator.run.explainer.Explainer;
 import java.util.List;
 
 /**

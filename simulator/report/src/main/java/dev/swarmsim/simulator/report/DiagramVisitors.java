@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cluster.PublishedPort;
-import dev.swarmsim.simulator.cluster.SimCluster;
-import dev.swarmsim.simulator.cluster.VisitorPath;
-import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
-import dev.swarmsim.simulator.cluster.meter.OutageMeter;
-import dev.swarmsim.simulator.cluster.meter.Visitors;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.run.cluster.PublishedPort;
+import dev.swarmsim.simulator.run.cluster.SimCluster;
+import dev.swarmsim.simulator.run.cluster.VisitorPath;
+import dev.swarmsim.simulator.run.diagram.DiagramRows;
+import dev.swarmsim.simulator.runner.meter.OutageMeter;
+import dev.swarmsim.simulator.runner.meter.Visitors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

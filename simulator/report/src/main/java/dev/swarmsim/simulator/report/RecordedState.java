@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
-import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.base.text.NaturalOrder;
+import dev.swarmsim.simulator.run.diagram.DiagramRows;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

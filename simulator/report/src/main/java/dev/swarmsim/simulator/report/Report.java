@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cause.Cause;
-import dev.swarmsim.simulator.cause.FailureExplanation;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.runner.cause.Cause;
+import dev.swarmsim.simulator.runner.cause.FailureExplanation;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cause.Cause;
-import dev.swarmsim.simulator.cause.FailureExplanation;
-import dev.swarmsim.simulator.cluster.NodeStates;
-import dev.swarmsim.simulator.cluster.RunTable;
-import dev.swarmsim.simulator.cluster.steps.FailureText;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.RunTable;
+import dev.swarmsim.simulator.run.cluster.NodeStates;
+import dev.swarmsim.simulator.run.steps.FailureText;
+import dev.swarmsim.simulator.runner.cause.Cause;
+import dev.swarmsim.simulator.runner.cause.FailureExplanation;
+import dev.swarmsim.simulator.runner.verdict.RunVerdict;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.text.VirtualTimes;
-import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

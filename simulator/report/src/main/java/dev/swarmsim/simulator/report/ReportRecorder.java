@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cluster.Explainer;
-import dev.swarmsim.simulator.cluster.RunTable;
-import dev.swarmsim.simulator.cluster.SimCluster;
-import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
-import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.RunTable;
+import dev.swarmsim.simulator.run.cluster.SimCluster;
+import dev.swarmsim.simulator.run.diagram.DiagramRows;
+import dev.swarmsim.simulator.run.explainer.Explainer;
+import dev.swarmsim.simulator.run.history.ClientOperation;
 import dev.swarmsim.simulator.scenario.NodePlan;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.report;
 
-import dev.swarmsim.simulator.cluster.diagram.DiagramWorkloads;
+import dev.swarmsim.simulator.base.text.NaturalOrder;
+import dev.swarmsim.simulator.base.text.Prose;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
+import dev.swarmsim.simulator.run.diagram.DiagramWorkloads;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
-import dev.swarmsim.simulator.text.NaturalOrder;
-import dev.swarmsim.simulator.text.Prose;
-import dev.swarmsim.simulator.text.VirtualTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

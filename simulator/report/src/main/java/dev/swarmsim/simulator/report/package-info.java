@@ -13,6 +13,6 @@
  * <p>{@link dev.swarmsim.simulator.report.ReportPage} writes a run's verdict and its recording into
  * one HTML file, and {@link dev.swarmsim.simulator.report.StillPicture} draws one time of it as
  * SVG. A page has no build step, uses no library and loads nothing, so that it still opens in ten
- * years. Internal: not a supported API.
+ * years.
  */
 package dev.swarmsim.simulator.report;

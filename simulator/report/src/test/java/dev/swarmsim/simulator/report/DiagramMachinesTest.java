@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -3,12 +3,11 @@ package dev.swarmsim.simulator.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ class DiagramRecorderTest {
 
   private void open(long seed, boolean recorded) throws ScenarioException {
     stage =
-        Orchestrators.open(
+        WorldStage.open(
             ScenarioRunner.reader()
                 .read(
                     "drawn",

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.report;
 
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

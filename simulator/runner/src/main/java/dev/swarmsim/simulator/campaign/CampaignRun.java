@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.stored.Checksum;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.stored.Checksum;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

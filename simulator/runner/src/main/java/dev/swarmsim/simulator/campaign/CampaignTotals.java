@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.campaign;
 
 import dev.swarmsim.simulator.campaign.RunRecord.Verdict;
-import dev.swarmsim.simulator.cluster.steps.FailureText;
 import dev.swarmsim.simulator.run.Failure;
+import dev.swarmsim.simulator.run.steps.FailureText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -80,11 +80,7 @@ public final class CampaignTotals {
     }
   }
 
-  /**
-   * Adds a run with what it has tested.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Adds a run with what it has tested. */
   public void add(CampaignRun run) {
     count(run);
     partial += run.partial() ? 1 : 0;
@@ -99,11 +95,7 @@ public final class CampaignTotals {
     }
   }
 
-  /**
-   * Returns, for each scenario, how many runs had each result of each expectation.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns, for each scenario, how many runs had each result of each expectation. */
   public SortedMap<String, SortedMap<String, Long>> statements() {
     return Collections.unmodifiableSortedMap(statements);
   }
@@ -131,7 +123,7 @@ public final class CampaignTotals {
     return run.scenario() + " " + run.signature() + "\n";
   }
 
-  /** Returns the quickest run of a group with its reason. Internal: not a supported API. */
+  /** Returns the quickest run of a group with its reason. */
   public CampaignRun withReason(Group group) {
     return groups.tailMap(prefix(group.quickest())).values().stream()
         .map(Alike::quickest)

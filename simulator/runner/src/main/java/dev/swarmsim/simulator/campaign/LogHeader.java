@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.campaign;
 
+import dev.swarmsim.simulator.base.stored.Build;
+import dev.swarmsim.simulator.base.stored.Checksum;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
-import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.stored.Checksum;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

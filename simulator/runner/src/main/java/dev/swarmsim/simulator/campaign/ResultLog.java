@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.stored.StoredLines;
+import dev.swarmsim.simulator.base.stored.Build;
+import dev.swarmsim.simulator.base.stored.StoredLines;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

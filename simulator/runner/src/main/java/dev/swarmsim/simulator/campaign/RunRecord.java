@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.campaign;
 
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.run.Failure;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.campaign;
 
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.scenario.SeedRange;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.campaign;
 
-import dev.swarmsim.simulator.stored.Checksum;
-import dev.swarmsim.simulator.stored.ReplacedFile;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonException;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.stored.Checksum;
+import dev.swarmsim.simulator.base.stored.ReplacedFile;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonException;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

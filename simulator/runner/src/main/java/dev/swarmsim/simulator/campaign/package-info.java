@@ -2,8 +2,8 @@
  * Fuzzing campaigns: runs scenarios over many seeds and groups the failures.
  *
  * <p>Start at {@link dev.swarmsim.simulator.campaign.Campaign}. For each seed, {@link
- * dev.swarmsim.simulator.generate.ScenarioGenerator} turns the {@code swarm:} section into concrete
- * steps, and the run gets its own world on one thread. {@link
+ * dev.swarmsim.simulator.runner.generate.ScenarioGenerator} turns the {@code swarm:} section into
+ * concrete steps, and the run gets its own world on one thread. {@link
  * dev.swarmsim.simulator.campaign.ResultLog} stores a {@link
  * dev.swarmsim.simulator.campaign.RunRecord} for each run, so a killed campaign can resume. {@link
  * dev.swarmsim.simulator.campaign.CampaignTotals} sums up the results.
@@ -14,7 +14,5 @@
  *
  * <p>This package prints nothing, starts no threads and reads no clock. The caller supplies the
  * executor and the clock, so tests can control both.
- *
- * <p>Supported API: {@code CampaignTotals}, {@code DefaultCampaign}. The other types are internal.
  */
 package dev.swarmsim.simulator.campaign;

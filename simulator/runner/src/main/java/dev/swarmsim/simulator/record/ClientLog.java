@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.history.ClientOperation;
-import dev.swarmsim.simulator.history.HistoryChecker;
 import dev.swarmsim.simulator.run.Observer;
+import dev.swarmsim.simulator.run.history.ClientOperation;
+import dev.swarmsim.simulator.run.history.HistoryChecker;
 import dev.swarmsim.simulator.scenario.Expectations.History;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.CommandEnd;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.run.CommandEnd;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.scenario.Action;

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.record;
 
+import dev.swarmsim.simulator.base.stored.Build;
+import dev.swarmsim.simulator.base.stored.Checksum;
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.text.TextException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
-import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.stored.Checksum;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.text.TextException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.simulator.run.RunResult;
+import dev.swarmsim.simulator.runner.verdict.RunVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.List;
 import java.util.OptionalLong;
 

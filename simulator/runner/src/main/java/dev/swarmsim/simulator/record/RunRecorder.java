@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.runner.generate.ScenarioGenerator;
+import dev.swarmsim.simulator.runner.verdict.RunVerdict;
 import dev.swarmsim.simulator.scenario.ScenarioEnd;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

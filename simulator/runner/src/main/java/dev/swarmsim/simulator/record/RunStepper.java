@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.record;
 
 import dev.swarmsim.raft.Effect;
-import dev.swarmsim.simulator.inspect.NodeReport;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.machine.check.RaftStep;
 import dev.swarmsim.simulator.run.FaultBegan;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.inspect.NodeReport;
+import dev.swarmsim.simulator.runner.verdict.ScenarioRun;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

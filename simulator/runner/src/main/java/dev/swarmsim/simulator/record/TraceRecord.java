@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.text.VirtualTimes;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import java.util.List;
 
 /**

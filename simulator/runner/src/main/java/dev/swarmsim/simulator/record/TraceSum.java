@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.record;
 
-import dev.swarmsim.simulator.stored.Checksum;
+import dev.swarmsim.simulator.base.stored.Checksum;
 import java.util.Optional;
 
 /** Verifies a trace file against its {@code sum} line. */

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.record;
 
-import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
+import static dev.swarmsim.simulator.base.text.Durations.SECOND_NANOS;
 
+import dev.swarmsim.simulator.base.stored.Build;
+import dev.swarmsim.simulator.base.stored.Checksum;
 import dev.swarmsim.simulator.machine.TraceHash;
-import dev.swarmsim.simulator.stored.Build;
-import dev.swarmsim.simulator.stored.Checksum;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;

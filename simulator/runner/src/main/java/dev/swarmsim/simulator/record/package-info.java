@@ -11,7 +11,5 @@
  * dev.swarmsim.simulator.record.RunStepper} steps through one.
  *
  * <p>Recording never changes a run. The hash itself is computed by the world's {@code Trace}.
- *
- * <p>Supported API: {@code Determinism}, {@code Difference}. The other types are internal.
  */
 package dev.swarmsim.simulator.record;

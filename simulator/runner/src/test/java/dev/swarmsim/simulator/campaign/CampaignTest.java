@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.raft.RaftNode;
+import dev.swarmsim.simulator.base.stored.Build;
 import dev.swarmsim.simulator.run.Failure;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
@@ -13,7 +14,6 @@ import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeedRange;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
-import dev.swarmsim.simulator.stored.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.campaign;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.swarmsim.simulator.stored.Build;
+import dev.swarmsim.simulator.base.stored.Build;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

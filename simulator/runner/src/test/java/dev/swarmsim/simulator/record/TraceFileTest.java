@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.base.stored.Build;
 import dev.swarmsim.simulator.machine.TraceHash;
 import dev.swarmsim.simulator.run.RunOptions;
-import dev.swarmsim.simulator.stored.Build;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

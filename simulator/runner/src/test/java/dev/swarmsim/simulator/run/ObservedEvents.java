@@ -1,11 +1,10 @@
 package dev.swarmsim.simulator.run;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.CommandEnd;
-import dev.swarmsim.simulator.cluster.SimCluster;
-import dev.swarmsim.simulator.history.ClientOperation;
 import dev.swarmsim.simulator.machine.check.RaftStart;
 import dev.swarmsim.simulator.machine.check.RaftStep;
+import dev.swarmsim.simulator.run.cluster.SimCluster;
+import dev.swarmsim.simulator.run.history.ClientOperation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

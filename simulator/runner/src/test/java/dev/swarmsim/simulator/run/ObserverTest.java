@@ -3,11 +3,10 @@ package dev.swarmsim.simulator.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.SimCluster;
-import dev.swarmsim.simulator.orchestrators.Orchestrators;
+import dev.swarmsim.simulator.run.cluster.SimCluster;
+import dev.swarmsim.simulator.runner.verdict.ScenarioRun;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.verdict.ScenarioRun;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -110,7 +109,7 @@ class ObserverTest {
   @Test
   void stageOfASwarmSendsItsEvents() throws ScenarioException {
     ScenarioSpec scenario = read(SWARM);
-    WorldStage stage = Orchestrators.open(scenario, options, 0);
+    WorldStage stage = WorldStage.open(scenario, options, 0);
     stage.schedule(scenario.steps());
     stage.runTo(60 * SECOND);
     stage.docker("m1", "node ls", 30 * SECOND);

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.base.text.Durations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +88,7 @@ public sealed interface Action
       return program.equals("docker");
     }
 
-    /** Shortens a script to its first line, for a log. Internal: not a supported API. */
+    /** Shortens a script to its first line, for a log. */
     public static String firstLine(String script) {
       return script.strip().replaceFirst("(?s)\\s*\\\\?\n.*", " ...");
     }

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.expression.Condition;
-import dev.swarmsim.simulator.text.Durations;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;

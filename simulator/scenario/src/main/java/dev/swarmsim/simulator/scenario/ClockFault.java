@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import static dev.swarmsim.simulator.scenario.FaultKey.TARGET;
 import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
 
-import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.base.text.Durations;
 import java.util.List;
 import java.util.Optional;
 

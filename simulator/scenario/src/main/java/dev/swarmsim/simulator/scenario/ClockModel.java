@@ -9,11 +9,7 @@ import java.util.random.RandomGenerator;
  * @param maxDriftPpm the maximum, in parts per million
  */
 public record ClockModel(long minDriftPpm, long maxDriftPpm) {
-  /**
-   * The maximum drift in a file, 10%; no test needs more.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** The maximum drift in a file, 10%; no test needs more. */
   public static final long MAX_PPM = 100_000;
 
   /** No drift. */

@@ -31,8 +31,6 @@ public final class ClusterLayout {
 
   /**
    * Returns the cluster of a swarm file. Its machines keep their names, and their number is fixed.
-   *
-   * <p>Internal: not a supported API.
    */
   public static ClusterLayout of(ImportedCluster swarm) {
     return of(
@@ -76,11 +74,7 @@ public final class ClusterLayout {
     return orchestrator;
   }
 
-  /**
-   * Returns the swarm file that the managers and workers come from, if any.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the swarm file that the managers and workers come from, if any. */
   public Optional<ImportedCluster> imported() {
     return managers.host().origin();
   }
@@ -155,11 +149,7 @@ public final class ClusterLayout {
     return needed ? orchestrator.refusal(capability, subject) : Optional.empty();
   }
 
-  /**
-   * Returns every machine: managers, workers, spare ones.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns every machine: managers, workers, spare ones. */
   public List<NodePlan> nodes() {
     var nodes = new ArrayList<NodePlan>();
     add(nodes, orchestrator.managerPrefix(), NodePlan.Part.MANAGER, managers);
@@ -173,11 +163,7 @@ public final class ClusterLayout {
     return nodes().stream().map(NodePlan::name).toList();
   }
 
-  /**
-   * Returns this cluster with setups by machine name; all other machines get their group's.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns this cluster with setups by machine name; all other machines get their group's. */
   public ClusterLayout withHosts(Map<String, HostSetup> setups) {
     return but()
         .managers(managers.withHosts(orchestrator.managerPrefix(), setups))
@@ -186,11 +172,7 @@ public final class ClusterLayout {
         .build();
   }
 
-  /**
-   * Returns the managers, the workers or the spare machines.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the managers, the workers or the spare machines. */
   public NodeGroup group(NodePlan.Part part) {
     return switch (part) {
       case MANAGER -> managers;

@@ -6,8 +6,6 @@ import java.util.List;
 /**
  * A goal of an exercise that is a condition, or something that earns a point in a lesson.
  *
- * <p>Internal: not a supported API.
- *
  * @param always whether the condition must hold all the time, or only in the end
  * @param line its line in the file, from 1
  */

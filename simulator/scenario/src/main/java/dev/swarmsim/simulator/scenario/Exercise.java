@@ -7,8 +7,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * The section {@code exercise:}, with which a student takes over after the steps of a scenario.
  *
- * <p>Internal: not a supported API.
- *
  * @param startNanos when the student takes over
  * @param staysNanos how long all goals must be met together
  * @param cause the explanation that is shown once the exercise is solved. If there is one, the

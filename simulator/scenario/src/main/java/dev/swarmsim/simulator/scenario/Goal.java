@@ -2,11 +2,7 @@ package dev.swarmsim.simulator.scenario;
 
 import java.util.List;
 
-/**
- * A goal of an exercise.
- *
- * <p>Internal: not a supported API.
- */
+/** A goal of an exercise. */
 public sealed interface Goal permits Criterion, Goal.Healthy, Goal.Keeps, Goal.Reads {
   /** Returns the goal as the student sees it. */
   String text();

@@ -9,7 +9,7 @@ import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
 import static dev.swarmsim.simulator.scenario.FaultKind.Trait.PERMANENT;
 import static dev.swarmsim.simulator.scenario.FaultKind.Trait.RECOVERY;
 
-import dev.swarmsim.simulator.text.ByteSizes;
+import dev.swarmsim.simulator.base.text.ByteSizes;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;

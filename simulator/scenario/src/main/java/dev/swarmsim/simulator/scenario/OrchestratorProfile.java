@@ -113,8 +113,6 @@ public final class OrchestratorProfile {
   /**
    * Starts the profile of a plug-in, without capabilities.
    *
-   * <p>Internal: not a supported API.
-   *
    * @param name the value of {@code orchestrator:}
    * @param title its name in a sentence
    * @param client the name of its command, and the key of the step that runs one
@@ -150,11 +148,7 @@ public final class OrchestratorProfile {
     return manager.matches() ? managerPrefix + manager.group(1) : node;
   }
 
-  /**
-   * Returns what it calls its parts.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns what it calls its parts. */
   public ClusterWords words() {
     return words;
   }
@@ -189,29 +183,17 @@ public final class OrchestratorProfile {
         });
   }
 
-  /**
-   * Returns whether a file need not name it.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns whether a file need not name it. */
   public boolean isDefault() {
     return equals(SWARM);
   }
 
-  /**
-   * Returns what precedes the number in the name of a manager, such as {@code cp}.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns what precedes the number in the name of a manager, such as {@code cp}. */
   public String managerPrefix() {
     return managerPrefix;
   }
 
-  /**
-   * Returns the random form of a firewall, if that of the fault's row has the wrong ports.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the random form of a firewall, if that of the fault's row has the wrong ports. */
   public Optional<String> firewallForm() {
     return firewallForm;
   }
@@ -220,11 +202,7 @@ public final class OrchestratorProfile {
     return maxNodes;
   }
 
-  /**
-   * Returns the command lines that {@code random: commands:} draws from, by their kind.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the command lines that {@code random: commands:} draws from, by their kind. */
   public SortedMap<String, List<String>> randomCommands() {
     return randomCommands;
   }
@@ -284,11 +262,7 @@ public final class OrchestratorProfile {
       return this;
     }
 
-    /**
-     * Replaces the neutral words.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Replaces the neutral words. */
     public Builder words(ClusterWords value) {
       words = value;
       return this;

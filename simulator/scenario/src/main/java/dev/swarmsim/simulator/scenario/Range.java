@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.text.TextException;
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.text.TextException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario;
 
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileContent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -52,7 +52,7 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
   }
 
   /**
-   * Like {@link #open(String)}, for a run that is recorded. Internal: not a supported API.
+   * Like {@link #open(String)}, for a run that is recorded.
    *
    * @param onRead receives the path, and an inline file that gives the same text or error. It has
    *     no encoded text, in which a secret could not be found
@@ -73,10 +73,7 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
     }
   }
 
-  /**
-   * Like {@link #open(String)}, for a file of any kind, as {@link FileContent}. Internal: not a
-   * supported API.
-   */
+  /** Like {@link #open(String)}, for a file of any kind, as {@link FileContent}. */
   public Optional<String> content(String path) {
     String plain = path.startsWith("./") ? path.substring(2) : path;
     String brought = inline.get(plain);

@@ -90,20 +90,12 @@ public final class ScenarioSpec {
     return seed;
   }
 
-  /**
-   * Returns the virtual time at which the served cluster booted whose session this repeats.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the virtual time at which the served cluster booted whose session this repeats. */
   public Optional<Long> servedNanos() {
     return servedNanos;
   }
 
-  /**
-   * Returns the default seeds of a campaign.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the default seeds of a campaign. */
   public Optional<SeedRange> campaignSeeds() {
     return campaignSeeds;
   }
@@ -143,20 +135,12 @@ public final class ScenarioSpec {
     return containers;
   }
 
-  /**
-   * Returns the files that commands can open.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the files that commands can open. */
   public ScenarioFiles files() {
     return files;
   }
 
-  /**
-   * Returns the simulated clients that read and write.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the simulated clients that read and write. */
   public List<ClientsPlan> workload() {
     return workload;
   }
@@ -166,97 +150,57 @@ public final class ScenarioSpec {
     return steps;
   }
 
-  /**
-   * Returns the random faults and commands for each seed.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the random faults and commands for each seed. */
   public Optional<SwarmPlan> swarm() {
     return swarm;
   }
 
-  /**
-   * Returns how the cluster must recover at the end.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns how the cluster must recover at the end. */
   public Optional<LivenessPlan> liveness() {
     return liveness;
   }
 
-  /**
-   * Returns the checks and conditions.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the checks and conditions. */
   public Expectations expect() {
     return expect;
   }
 
-  /**
-   * Returns the expectations that come from a real cluster.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the expectations that come from a real cluster. */
   public List<SeenEffect> seen() {
     return seen;
   }
 
-  /**
-   * Returns what is known of the outage that it replays; empty without {@code replay: true}.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns what is known of the outage that it replays; empty without {@code replay: true}. */
   public Optional<ReplayPlan> replay() {
     return replay;
   }
 
-  /**
-   * Returns the entries of {@code seen} that are events.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the entries of {@code seen} that are events. */
   public List<SeenEvent> seenEvents() {
     return replay.map(ReplayPlan::events).orElse(List.of());
   }
 
-  /**
-   * Returns the expected outcome.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the expected outcome. */
   public ExpectedVerdict verdict() {
     return verdict;
   }
 
-  /**
-   * Returns when a run is aborted.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns when a run is aborted. */
   public Limits limits() {
     return limits;
   }
 
-  /**
-   * Returns what a student has to do after the steps.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns what a student has to do after the steps. */
   public Optional<Exercise> exercise() {
     return exercise;
   }
 
-  /** Returns all goals of its exercise. Internal: not a supported API. */
+  /** Returns all goals of its exercise. */
   public List<Goal> goals() {
     return exercise.map(Exercise::goals).orElse(List.of());
   }
 
-  /**
-   * Returns this scenario with another exercise, and with the end that this needs.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns this scenario with another exercise, and with the end that this needs. */
   public ScenarioSpec with(Exercise other) {
     Builder builder = but();
     builder.exercise = Optional.of(other);
@@ -431,13 +375,13 @@ public final class ScenarioSpec {
       return this;
     }
 
-    /** Sets {@link ScenarioSpec#servedNanos()}. Internal: not a supported API. */
+    /** Sets {@link ScenarioSpec#servedNanos()}. */
     public Builder servedNanos(Optional<Long> value) {
       servedNanos = value;
       return this;
     }
 
-    /** Sets {@link ScenarioSpec#campaignSeeds()}. Internal: not a supported API. */
+    /** Sets {@link ScenarioSpec#campaignSeeds()}. */
     public Builder campaignSeeds(Optional<SeedRange> value) {
       campaignSeeds = value;
       return this;
@@ -485,13 +429,13 @@ public final class ScenarioSpec {
       return this;
     }
 
-    /** Sets {@link ScenarioSpec#files()}. Internal: not a supported API. */
+    /** Sets {@link ScenarioSpec#files()}. */
     public Builder files(ScenarioFiles value) {
       files = value;
       return this;
     }
 
-    /** Sets {@link ScenarioSpec#workload()}. Internal: not a supported API. */
+    /** Sets {@link ScenarioSpec#workload()}. */
     public Builder workload(List<ClientsPlan> value) {
       workload = List.copyOf(value);
       return this;
@@ -503,23 +447,19 @@ public final class ScenarioSpec {
       return this;
     }
 
-    /** Sets {@link ScenarioSpec#swarm()}. Internal: not a supported API. */
+    /** Sets {@link ScenarioSpec#swarm()}. */
     public Builder swarm(Optional<SwarmPlan> value) {
       swarm = value;
       return this;
     }
 
-    /** Sets {@link ScenarioSpec#liveness()}. Internal: not a supported API. */
+    /** Sets {@link ScenarioSpec#liveness()}. */
     public Builder liveness(Optional<LivenessPlan> value) {
       liveness = value;
       return this;
     }
 
-    /**
-     * Replaces all expectations, also those of {@link ScenarioSpec#seen()}.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Replaces all expectations, also those of {@link ScenarioSpec#seen()}. */
     public Builder expect(Expectations value) {
       expect = value;
       seen = List.of();
@@ -527,29 +467,25 @@ public final class ScenarioSpec {
       return this;
     }
 
-    /** Sets {@link ScenarioSpec#seen()}. Internal: not a supported API. */
+    /** Sets {@link ScenarioSpec#seen()}. */
     public Builder seen(List<SeenEffect> value) {
       seen = List.copyOf(value);
       return this;
     }
 
-    /**
-     * Call it after {@link #expect}, which removes it.
-     *
-     * <p>Internal: not a supported API.
-     */
+    /** Call it after {@link #expect}, which removes it. */
     public Builder replay(Optional<ReplayPlan> value) {
       replay = value;
       return this;
     }
 
-    /** Sets {@link ScenarioSpec#verdict()}. Internal: not a supported API. */
+    /** Sets {@link ScenarioSpec#verdict()}. */
     public Builder verdict(ExpectedVerdict value) {
       verdict = value;
       return this;
     }
 
-    /** Sets {@link ScenarioSpec#limits()}. Internal: not a supported API. */
+    /** Sets {@link ScenarioSpec#limits()}. */
     public Builder limits(Limits value) {
       limits = value;
       return this;

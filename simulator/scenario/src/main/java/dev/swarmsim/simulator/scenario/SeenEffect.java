@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.expression.Condition;
-import dev.swarmsim.simulator.text.Durations;
 
 /**
  * An entry of {@code expect: seen:}: a condition that became true in a real cluster. In a run, it

@@ -26,8 +26,6 @@ public record Settings(RaftConfig raft, int snapshotEvery, long heartbeatNanos, 
   /**
    * Returns the configuration of a member of etcd, whose tick is its heartbeat. Docker's defaults
    * stand for those of etcd: a heartbeat every 100 ms, an election after 1 to 2 s, and pre-vote.
-   *
-   * <p>Internal: not a supported API.
    */
   public RaftConfig ofEtcd() {
     RaftConfigBuilder etcd =
@@ -45,7 +43,7 @@ public record Settings(RaftConfig raft, int snapshotEvery, long heartbeatNanos, 
         .build();
   }
 
-  /** Returns Docker's defaults with this quorum rule. Internal: not a supported API. */
+  /** Returns Docker's defaults with this quorum rule. */
   public Settings withoutTuning() {
     Settings standard = docker();
     return new Settings(

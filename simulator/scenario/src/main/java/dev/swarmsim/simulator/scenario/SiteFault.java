@@ -15,7 +15,7 @@ import java.util.Optional;
  * <p>Later releases add cases, so a switch needs a default.
  */
 public sealed interface SiteFault extends Fault {
-  /** Returns this family's rows of the {@link FaultCatalogue}. Internal: not a supported API. */
+  /** Returns this family's rows of the {@link FaultCatalogue}. */
   static List<FaultKind<?>> kinds() {
     var port =
         FaultKey.required(

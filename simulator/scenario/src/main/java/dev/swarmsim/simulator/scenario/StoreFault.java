@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.scenario;
 import static dev.swarmsim.simulator.scenario.FaultKind.Trait.LASTS;
 import static dev.swarmsim.simulator.scenario.FaultKind.Trait.RECOVERY;
 
-import dev.swarmsim.simulator.text.ByteSizes;
+import dev.swarmsim.simulator.base.text.ByteSizes;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * <p>Later releases add cases, so a switch needs a default.
  */
 public sealed interface StoreFault extends Fault {
-  /** Returns this family's rows of the {@link FaultCatalogue}. Internal: not a supported API. */
+  /** Returns this family's rows of the {@link FaultCatalogue}. */
   static List<FaultKind<?>> kinds() {
     var size = FaultKey.subject(ValueFormats.BYTES);
     var command = FaultKey.subject(ValueFormats.oneOf(List.of(Command.values())));
@@ -66,7 +66,7 @@ public sealed interface StoreFault extends Fault {
     /** Ends the alarm, on every member. */
     DISARM;
 
-    /** Returns whether a word names one. Internal: not a supported API. */
+    /** Returns whether a word names one. */
     public static boolean isNamed(String word) {
       return Stream.of(values())
           .anyMatch(command -> command.toString().equalsIgnoreCase(word.strip()));

@@ -40,7 +40,7 @@ public sealed interface Template {
       if (Range.looksLike(hole)) {
         try {
           return Range.parse(hole).draw(random);
-        } catch (dev.swarmsim.simulator.text.TextException notARange) {
+        } catch (dev.swarmsim.simulator.base.text.TextException notARange) {
           return hole;
         }
       }

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.scenario;
 
+import dev.swarmsim.simulator.base.text.ByteSizes;
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
-import dev.swarmsim.simulator.text.ByteSizes;
-import dev.swarmsim.simulator.text.Durations;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;

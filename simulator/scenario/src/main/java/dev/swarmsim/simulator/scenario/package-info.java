@@ -24,14 +24,5 @@
  * convert between files and the model, with the help of {@code yaml.input} and {@code yaml.output}.
  * For a run, {@code targets} resolves targets, {@code expression} evaluates conditions, and {@code
  * commandline} splits commands into words.
- *
- * <p>Supported API: {@code Action}, {@code Behaviour}, {@code Behaviours}, {@code Capability},
- * {@code ClockFault}, {@code ClockModel}, {@code ClusterLayout}, {@code ClusterPlan}, {@code
- * ContainerBehaviours}, {@code ContainerFault}, {@code CpuPlatform}, {@code DiskFault}, {@code
- * DiskModel}, {@code Distribution}, {@code Fault}, {@code KubeProgram}, {@code LinkFault}, {@code
- * NetworkModel}, {@code NodeFault}, {@code NodeGroup}, {@code Orchestrator}, {@code
- * OrchestratorProfile}, {@code Scenario}, {@code ScenarioBuilder}, {@code ScenarioException},
- * {@code ScenarioReader}, {@code ScenarioSpec}, {@code Settings}, {@code SiteFault}, {@code Step},
- * {@code StoreFault}, {@code Target}. The other types are internal.
  */
 package dev.swarmsim.simulator.scenario;

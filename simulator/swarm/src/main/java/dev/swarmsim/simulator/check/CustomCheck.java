@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.check;
 
-import dev.swarmsim.simulator.cluster.ClusterCheck;
+import dev.swarmsim.simulator.run.cluster.ClusterCheck;
 
 /**
  * A user's invariant. It reports a violation by throwing {@link AssertionError}, so any assertion

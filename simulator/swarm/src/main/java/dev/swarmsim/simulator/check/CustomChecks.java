@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.check;
 
-import dev.swarmsim.simulator.cluster.ClusterCheck;
+import dev.swarmsim.simulator.run.cluster.ClusterCheck;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.TreeMap;

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.check;
 import java.util.function.Consumer;
 
 /**
- * A running manager that has found its Raft id in a configuration. Internal: not a supported API.
+ * A running manager that has found its Raft id in a configuration.
  *
  * @param nodeId the id of the manager's node
  * @param ownerId the node id that the configuration has for this member

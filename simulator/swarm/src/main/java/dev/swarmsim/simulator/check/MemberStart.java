@@ -15,11 +15,7 @@ import dev.swarmsim.simulator.machine.check.RaftStart;
  */
 public record MemberStart(
     long timeNanos, String node, MemberId member, String group, DurableState durable) {
-  /**
-   * Returns the start without its member and group.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the start without its member and group. */
   public RaftStart withoutGroup() {
     return new RaftStart(timeNanos, node, durable);
   }

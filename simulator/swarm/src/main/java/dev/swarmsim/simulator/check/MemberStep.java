@@ -33,11 +33,7 @@ public record MemberStep(
     this(timeNanos, node, group, raft, input, effects, RaftStep.roleChange(effects));
   }
 
-  /**
-   * Returns the step without its group.
-   *
-   * <p>Internal: not a supported API.
-   */
+  /** Returns the step without its group. */
   public RaftStep withoutGroup() {
     return new RaftStep(timeNanos, node, raft, input, effects, roleChange);
   }

@@ -14,9 +14,5 @@
  *
  * <p>A scenario's own conditions and the linearizability of client histories are evaluated by the
  * runner, not here.
- *
- * <p>Supported API: {@code AgentTalk}, {@code Connectivity}, {@code ControlCall}, {@code
- * CustomCheck}, {@code MemberStart}, {@code MemberStep}, {@code StoreCommit}, {@code Violation}.
- * The other types are internal.
  */
 package dev.swarmsim.simulator.check;

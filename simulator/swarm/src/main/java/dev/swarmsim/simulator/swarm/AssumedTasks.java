@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.swarm;
 
 import dev.swarmsim.scheduler.model.StoreSnapshot;
-import dev.swarmsim.simulator.imported.ImportGap;
-import dev.swarmsim.simulator.imported.SwarmCapture;
-import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.engine.imported.ImportGap;
+import dev.swarmsim.simulator.engine.imported.SwarmCapture;
+import dev.swarmsim.simulator.engine.imported.SwarmFile;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.world.WorldCapture;
+import dev.swarmsim.simulator.swarm.world.WorldCapture;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -27,8 +27,7 @@ public final class AssumedTasks {
       return file;
     }
     long begins = Math.max(0, file.capture().capturedNanos() - RUN_NANOS);
-    WorldStage stage =
-        WorldStage.open(new SwarmPlugin(), file.spec("import"), RunOptions.DEFAULT, begins);
+    WorldStage stage = WorldStage.open(file.spec("import"), RunOptions.DEFAULT, begins);
     stage.runTo(begins + RUN_NANOS);
     var placed =
         new SwarmCapture(file.objects(), stage.nowNanos(), file.hidden(), file.capture().notes());

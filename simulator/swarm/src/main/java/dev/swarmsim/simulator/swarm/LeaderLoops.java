@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.swarm;
 
 import dev.swarmsim.scheduler.leader.LoopFactory;
-import dev.swarmsim.simulator.cluster.ClusterOption;
+import dev.swarmsim.simulator.run.cluster.ClusterOption;
 import dev.swarmsim.simulator.scenario.Capability;
 import java.util.List;
 

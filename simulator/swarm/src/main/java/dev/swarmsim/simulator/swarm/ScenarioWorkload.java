@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.swarm;
 
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.host.ScenarioBehaviours;
-import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.container.host.ScenarioBehaviours;
+import dev.swarmsim.simulator.engine.imported.SwarmFile;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.ContainerBehaviours;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
-import dev.swarmsim.simulator.world.Workload;
+import dev.swarmsim.simulator.swarm.world.Workload;
 import java.util.List;
 import java.util.Optional;
 

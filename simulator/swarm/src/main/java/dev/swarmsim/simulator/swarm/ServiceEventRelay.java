@@ -9,7 +9,7 @@ import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreEvent;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.WorkloadEvent;
+import dev.swarmsim.simulator.run.cluster.WorkloadEvent;
 import java.util.Locale;
 import java.util.function.Consumer;
 

@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.swarm;
 
 import dev.swarmsim.scheduler.model.PortConfig;
-import dev.swarmsim.simulator.cluster.ClusterContainers;
-import dev.swarmsim.simulator.cluster.PublishedRoutes;
-import dev.swarmsim.simulator.cluster.RequestOutcome;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
-import dev.swarmsim.simulator.world.Answer;
-import dev.swarmsim.simulator.world.SimWorld;
-import dev.swarmsim.simulator.world.node.Machine;
+import dev.swarmsim.simulator.run.cluster.ClusterContainers;
+import dev.swarmsim.simulator.run.cluster.PublishedRoutes;
+import dev.swarmsim.simulator.run.cluster.RequestOutcome;
+import dev.swarmsim.simulator.swarm.world.Answer;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.node.Machine;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

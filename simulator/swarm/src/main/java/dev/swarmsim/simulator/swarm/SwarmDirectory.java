@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.swarm;
 
-import dev.swarmsim.simulator.cluster.StateDirectory;
-import dev.swarmsim.simulator.world.SimWorld;
-import dev.swarmsim.simulator.world.SwarmCopies;
-import dev.swarmsim.simulator.world.Troubles;
-import dev.swarmsim.simulator.world.manager.MemberOpener;
-import dev.swarmsim.simulator.world.node.Machine;
+import dev.swarmsim.simulator.run.cluster.StateDirectory;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.SwarmCopies;
+import dev.swarmsim.simulator.swarm.world.Troubles;
+import dev.swarmsim.simulator.swarm.world.manager.MemberOpener;
+import dev.swarmsim.simulator.swarm.world.node.Machine;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.swarm;
 
-import static dev.swarmsim.simulator.cluster.metrics.Exposition.label;
+import static dev.swarmsim.simulator.run.metrics.Exposition.label;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeStatus;
@@ -8,11 +8,11 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.cluster.metrics.Exposition;
-import dev.swarmsim.simulator.cluster.metrics.MemberMetrics;
 import dev.swarmsim.simulator.engine.EngineInfo;
-import dev.swarmsim.simulator.json.TaskJson;
+import dev.swarmsim.simulator.engine.json.TaskJson;
 import dev.swarmsim.simulator.run.NodeView;
+import dev.swarmsim.simulator.run.metrics.Exposition;
+import dev.swarmsim.simulator.run.metrics.MemberMetrics;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;

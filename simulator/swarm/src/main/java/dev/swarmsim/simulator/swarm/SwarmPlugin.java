@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.swarm;
 
 import dev.swarmsim.simulator.check.Checks;
-import dev.swarmsim.simulator.cluster.ClusterSetup;
-import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
 import dev.swarmsim.simulator.docker.DockerCli;
+import dev.swarmsim.simulator.run.cluster.ClusterSetup;
+import dev.swarmsim.simulator.run.cluster.OrchestratorPlugin;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;

@@ -5,9 +5,9 @@ import dev.swarmsim.simulator.check.MemberStart;
 import dev.swarmsim.simulator.check.MemberStep;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.ClusterEvents;
 import dev.swarmsim.simulator.run.RunLogLine;
-import dev.swarmsim.simulator.world.WorldObserver;
+import dev.swarmsim.simulator.run.cluster.ClusterEvents;
+import dev.swarmsim.simulator.swarm.world.WorldObserver;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import dev.swarmsim.scheduler.model.UpdateStatus;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.swarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
+import dev.swarmsim.simulator.run.terminal.TerminalLine;
 import org.junit.jupiter.api.Test;
 
 /** A user enters containers, and looks at the files and ports of a machine. */

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.swarm;
 
+import dev.swarmsim.simulator.base.time.RandomStreams;
 import dev.swarmsim.simulator.machine.fault.Injectors;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.time.RandomStreams;
-import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,18 +2,18 @@ package dev.swarmsim.simulator.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
-import dev.swarmsim.simulator.cluster.steps.ExpectationWatch;
-import dev.swarmsim.simulator.cluster.steps.HistoryWatch;
-import dev.swarmsim.simulator.cluster.steps.Ledger;
-import dev.swarmsim.simulator.cluster.steps.StepRunner;
-import dev.swarmsim.simulator.imported.SwarmFile;
+import dev.swarmsim.simulator.engine.imported.SwarmFile;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.cluster.OrchestratorPlugin;
+import dev.swarmsim.simulator.run.steps.ExpectationWatch;
+import dev.swarmsim.simulator.run.steps.HistoryWatch;
+import dev.swarmsim.simulator.run.steps.Ledger;
+import dev.swarmsim.simulator.run.steps.StepRunner;
 import dev.swarmsim.simulator.scenario.Dialect;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
@@ -52,13 +52,13 @@ public record SwarmRun(List<CheckResult> checks, List<String> findings, String t
 
   /** Opens a stage with a scenario's cluster, and returns once that has formed. */
   public static WorldStage open(ScenarioSpec scenario, RunOptions settings) {
-    return WorldStage.open(PLUGIN, scenario, settings, 0);
+    return WorldStage.open(scenario, settings, 0);
   }
 
   /** Runs a scenario to its end, or to the time at which the settings stop it. */
   public static SwarmRun of(ScenarioSpec scenario, RunOptions settings) {
     assertFalse(needsTheRunner(scenario), "this scenario needs the runner module");
-    WorldStage stage = WorldStage.forRun(PLUGIN, scenario, settings);
+    WorldStage stage = WorldStage.forRun(scenario, settings);
     Infrastructure infrastructure = stage.cluster().infrastructure();
     infrastructure.listen(
         new InfrastructureListener() {

@@ -13,7 +13,7 @@ import dev.swarmsim.simulator.run.WorldStage;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.run.CheckResult;
-import dev.swarmsim.simulator.world.FaultRun;
+import dev.swarmsim.simulator.swarm.world.FaultRun;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.files;
 
-import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.FileTrees;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

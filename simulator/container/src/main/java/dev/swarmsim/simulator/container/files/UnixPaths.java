@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.files;
 
-import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.FileTrees;
 
 /** Operations on simulated paths, independent of the real operating system. */
 public final class UnixPaths {

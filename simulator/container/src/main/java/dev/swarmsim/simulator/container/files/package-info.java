@@ -6,8 +6,8 @@
  * root file system at the bottom, then the parts of the machine's files that its {@link MountTable}
  * selects. The root file system starts as a copy of the image's files.
  *
- * <p>Files are {@link dev.swarmsim.simulator.archive.FileContent} in memory, with a time, but
+ * <p>Files are {@link dev.swarmsim.simulator.base.archive.FileContent} in memory, with a time, but
  * without owners or modes. Of a public image, only the names in {@link ImageFiles} are known. No
- * real file is accessed. Internal: not a supported API.
+ * real file is accessed.
  */
 package dev.swarmsim.simulator.container.files;

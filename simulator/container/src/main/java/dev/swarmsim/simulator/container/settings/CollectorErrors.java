@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.settings;
 
-import dev.swarmsim.simulator.json.ContainerSettings;
+import dev.swarmsim.simulator.engine.json.ContainerSettings;
 import java.util.Map;
 import java.util.Optional;
 

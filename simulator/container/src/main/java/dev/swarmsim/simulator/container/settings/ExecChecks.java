@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.container.settings;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
-import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.FileTrees;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecPlan;
-import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.engine.image.Image;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

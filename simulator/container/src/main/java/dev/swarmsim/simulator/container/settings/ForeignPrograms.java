@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.container.settings;
 
-import dev.swarmsim.simulator.catalog.CatalogEntry;
 import dev.swarmsim.simulator.container.tool.NetworkTools;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.image.Image;
+import dev.swarmsim.simulator.engine.catalog.CatalogEntry;
+import dev.swarmsim.simulator.engine.image.Image;
 import java.util.regex.Pattern;
 
 /** The shells and package managers that an image lacks, by the system on which it is based. */

@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.container.settings;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.archive.FileTrees;
-import dev.swarmsim.simulator.image.Image;
-import dev.swarmsim.simulator.image.ImageConfig;
-import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileTrees;
+import dev.swarmsim.simulator.engine.image.Image;
+import dev.swarmsim.simulator.engine.image.ImageConfig;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

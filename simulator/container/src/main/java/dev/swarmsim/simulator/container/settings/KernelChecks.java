@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.container.settings;
 
-import dev.swarmsim.simulator.json.ContainerSettings;
-import dev.swarmsim.simulator.text.json.JsonView;
+import dev.swarmsim.simulator.base.text.json.JsonView;
+import dev.swarmsim.simulator.engine.json.ContainerSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

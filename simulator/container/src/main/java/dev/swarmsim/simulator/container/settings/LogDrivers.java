@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.container.settings;
 
-import dev.swarmsim.simulator.dockerd.LogAttributes;
+import dev.swarmsim.simulator.base.text.GoDuration;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.image.Image;
-import dev.swarmsim.simulator.imported.HiddenValues;
-import dev.swarmsim.simulator.json.ContainerSettings;
+import dev.swarmsim.simulator.engine.dockerd.LogAttributes;
+import dev.swarmsim.simulator.engine.image.Image;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
+import dev.swarmsim.simulator.engine.json.ContainerSettings;
 import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.InstalledPlugin;
-import dev.swarmsim.simulator.text.GoDuration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

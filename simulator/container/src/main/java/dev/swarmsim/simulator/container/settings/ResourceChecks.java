@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.container.settings;
 
+import dev.swarmsim.simulator.base.text.json.JsonView;
 import dev.swarmsim.simulator.scenario.HostSetup;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

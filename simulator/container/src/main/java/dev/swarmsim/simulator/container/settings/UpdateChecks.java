@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.container.settings;
 
+import dev.swarmsim.simulator.base.text.json.JsonView;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.json.ContainerSettings;
+import dev.swarmsim.simulator.engine.json.ContainerSettings;
 import dev.swarmsim.simulator.scenario.NodePlan;
-import dev.swarmsim.simulator.text.json.JsonView;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.wording.Phrase;
+import dev.swarmsim.simulator.base.wording.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.tool.Toolset;
-import dev.swarmsim.simulator.imported.HiddenValues;
-import dev.swarmsim.simulator.wording.Gap;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

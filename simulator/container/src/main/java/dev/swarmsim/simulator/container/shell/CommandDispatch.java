@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.base.text.Suggestions;
 import dev.swarmsim.simulator.container.tool.NetworkTools;
 import dev.swarmsim.simulator.container.tool.RealOptions;
 import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
-import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
-import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

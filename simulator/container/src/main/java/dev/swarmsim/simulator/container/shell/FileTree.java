@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileTrees;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileStore;
 import dev.swarmsim.simulator.container.files.ImageFiles;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.wording.Phrase;
+import dev.swarmsim.simulator.base.wording.Phrase;
 
 /** Thrown when a script ends inside a quote or an incomplete command. */
 final class IncompleteScriptException extends IllegalArgumentException {

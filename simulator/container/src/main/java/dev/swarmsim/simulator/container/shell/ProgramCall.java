@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.tool.RealOptions;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
 import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileLayer;
 import dev.swarmsim.simulator.container.tool.Toolset;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.bounded.GoRegexp;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.bounded.GoRegexp;
+import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.container.tool.NetworkTool;
-import dev.swarmsim.simulator.wording.Gap;
-import dev.swarmsim.simulator.wording.Phrase;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.container.tool.NetworkTool;
 import dev.swarmsim.simulator.container.tool.NetworkTools;
 import dev.swarmsim.simulator.container.tool.ToolStep;
 import dev.swarmsim.simulator.container.tool.UnsupportedArgumentsException;
-import dev.swarmsim.simulator.wording.Gap;
-import dev.swarmsim.simulator.wording.Phrase;
 import java.util.List;
 
 /** Runs network tools with the shell's time, files and streams. */

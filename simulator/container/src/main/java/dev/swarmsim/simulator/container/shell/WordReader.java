@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.container.shell;
 
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.container.tool.Escapes;
-import dev.swarmsim.simulator.wording.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.bounded.Cancellation;
+import dev.swarmsim.simulator.base.bounded.Cancellation;
 
 /** Bounds the commands and the text that a script handles. Nested shells share one. */
 final class WorkLimit {

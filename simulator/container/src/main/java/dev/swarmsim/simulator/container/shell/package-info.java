@@ -15,6 +15,6 @@
  * assumes.
  *
  * <p>In the terminal, a {@link ShellLine} runs the same interpreter once, in step with virtual
- * time, on a {@link ShellMachine}, which adds its own programs. Internal: not a supported API.
+ * time, on a {@link ShellMachine}, which adds its own programs.
  */
 package dev.swarmsim.simulator.container.shell;

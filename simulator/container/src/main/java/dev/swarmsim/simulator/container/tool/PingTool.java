@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.tool;
 
-import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
+import static dev.swarmsim.simulator.base.text.Durations.SECOND_NANOS;
 
 import java.math.BigDecimal;
 import java.util.List;

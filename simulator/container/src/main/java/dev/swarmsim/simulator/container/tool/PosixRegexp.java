@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.tool;
 
-import dev.swarmsim.simulator.bounded.GoRegexp;
+import dev.swarmsim.simulator.base.bounded.GoRegexp;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

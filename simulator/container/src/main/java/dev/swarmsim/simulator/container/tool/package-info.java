@@ -4,7 +4,6 @@
  *
  * <p>{@link NetworkTools} lists the tools. A network tool is a chain of {@link ToolStep}s, each
  * computed from the {@link ContainerNetwork} at its time. Output and exit codes are those of
- * BusyBox, curl 7.88, BIND's dig and glibc's getent, whatever the image. Internal: not a supported
- * API.
+ * BusyBox, curl 7.88, BIND's dig and glibc's getent, whatever the image.
  */
 package dev.swarmsim.simulator.container.tool;

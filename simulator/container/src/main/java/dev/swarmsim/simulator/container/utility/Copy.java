@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.utility;
 
-import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.FileTrees;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.shell.FileAccessException;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.container.utility;
 
+import dev.swarmsim.simulator.base.time.VirtualClock;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
-import dev.swarmsim.simulator.time.VirtualClock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

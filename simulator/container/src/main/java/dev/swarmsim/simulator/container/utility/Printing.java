@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.container.utility;
 
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.shell.ChargedText;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.Escapes;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
-import dev.swarmsim.simulator.wording.Gap;
 import java.io.ByteArrayOutputStream;
 import java.util.Base64;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.utility;
 
-import dev.swarmsim.simulator.bounded.GoRegexp;
+import dev.swarmsim.simulator.base.bounded.GoRegexp;
 import dev.swarmsim.simulator.container.shell.ChargedText;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.Escapes;

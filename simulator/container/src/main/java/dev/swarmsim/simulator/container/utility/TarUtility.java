@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.container.utility;
 
-import dev.swarmsim.simulator.archive.ArchiveBudget;
-import dev.swarmsim.simulator.archive.ArchiveException;
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.archive.Tar;
+import dev.swarmsim.simulator.base.archive.ArchiveBudget;
+import dev.swarmsim.simulator.base.archive.ArchiveException;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.Tar;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.shell.FileAccessException;
 import dev.swarmsim.simulator.container.shell.FileTree;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.utility;
 
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.container.shell.ChargedText;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.ToolOptions;

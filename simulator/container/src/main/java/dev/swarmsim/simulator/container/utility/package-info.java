@@ -5,6 +5,6 @@
  *
  * <p>{@code Utilities} is the table. A program declares its options to {@code ProgramCall.options},
  * so no option is silently ignored, and builds long output in a {@code ChargedText}. Files have a
- * time, but no owner or mode. Internal: not a supported API.
+ * time, but no owner or mode.
  */
 package dev.swarmsim.simulator.container.utility;

@@ -3,9 +3,9 @@ package dev.swarmsim.simulator.container.utility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.container.local.TestContainer;
 import dev.swarmsim.simulator.container.shell.ShellLine;
-import dev.swarmsim.simulator.local.TestContainer;
-import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.utility;
 
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileContent;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

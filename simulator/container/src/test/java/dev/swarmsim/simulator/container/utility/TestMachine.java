@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.container.utility;
 
+import dev.swarmsim.simulator.base.time.EventQueue;
 import dev.swarmsim.simulator.container.files.FileLayer;
 import dev.swarmsim.simulator.container.files.FileStore;
 import dev.swarmsim.simulator.container.shell.MachineProgram;
@@ -7,7 +8,6 @@ import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.container.shell.ShellMachine;
 import dev.swarmsim.simulator.container.shell.ShellState;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
-import dev.swarmsim.simulator.time.EventQueue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

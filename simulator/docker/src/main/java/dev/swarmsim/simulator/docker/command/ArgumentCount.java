@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.command;
 
-import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.base.text.Prose;
 
 /** Number of arguments that a command accepts, with docker's error messages. */
 public record ArgumentCount(int min, int max) {

@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.docker.command;
 
 import dev.swarmsim.scheduler.TieBreak;
-import dev.swarmsim.simulator.dockerd.Dockerd;
+import dev.swarmsim.simulator.base.time.VirtualClock;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.RegistryAddress;
 import dev.swarmsim.simulator.engine.RegistryLogin;
+import dev.swarmsim.simulator.engine.dockerd.Dockerd;
 import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
-import dev.swarmsim.simulator.time.VirtualClock;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.command;
 
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.Optional;
 
 /** The standard streams of a command. */

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.docker.command;
 
+import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.engine.EngineException;
-import dev.swarmsim.simulator.wording.Gap;
-import dev.swarmsim.simulator.wording.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

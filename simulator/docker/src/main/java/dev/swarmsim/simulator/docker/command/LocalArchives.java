@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.docker.command;
 
-import dev.swarmsim.simulator.archive.ArchiveBudget;
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.archive.FileTrees;
-import dev.swarmsim.simulator.archive.Tar;
-import dev.swarmsim.simulator.wording.Phrase;
+import dev.swarmsim.simulator.base.archive.ArchiveBudget;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.Tar;
+import dev.swarmsim.simulator.base.wording.Phrase;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;

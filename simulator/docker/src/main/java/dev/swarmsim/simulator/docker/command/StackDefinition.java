@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.command;
 
-import dev.swarmsim.simulator.stack.StackConverter;
-import dev.swarmsim.simulator.stack.UnsetVariable;
+import dev.swarmsim.simulator.docker.stackfile.StackConverter;
+import dev.swarmsim.simulator.docker.stackfile.UnsetVariable;
 import java.util.Optional;
 
 /** A command that deploys stack files. */

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 @FunctionalInterface
 public interface UserFiles {
   /**
-   * Returns a small file as {@link dev.swarmsim.simulator.archive.FileContent}, in which UTF-8 text
-   * is itself; empty if it does not exist.
+   * Returns a small file as {@link dev.swarmsim.simulator.base.archive.FileContent}, in which UTF-8
+   * text is itself; empty if it does not exist.
    */
   Optional<String> read(String path);
 

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.compose;
 
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.output.DisplayText;
-import dev.swarmsim.simulator.stack.Project;
+import dev.swarmsim.simulator.docker.stackfile.Project;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.docker.compose;
 
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.log.LogWatch;
-import dev.swarmsim.simulator.dockerd.LogFilter;
+import dev.swarmsim.simulator.docker.stackfile.Project;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.LogLine;
-import dev.swarmsim.simulator.stack.Project;
+import dev.swarmsim.simulator.engine.dockerd.LogFilter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

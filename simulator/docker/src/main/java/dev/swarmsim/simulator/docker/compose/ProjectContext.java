@@ -1,20 +1,20 @@
 package dev.swarmsim.simulator.docker.compose;
 
-import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.FileTrees;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.stack.ComposeOptions;
-import dev.swarmsim.simulator.dockerd.SystemBackend;
+import dev.swarmsim.simulator.docker.stackfile.ComposeException;
+import dev.swarmsim.simulator.docker.stackfile.Project;
+import dev.swarmsim.simulator.docker.stackfile.Project.Service;
+import dev.swarmsim.simulator.docker.stackfile.ProjectLoader;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.VolumeInfo;
-import dev.swarmsim.simulator.json.ContainerJson;
-import dev.swarmsim.simulator.stack.ComposeException;
-import dev.swarmsim.simulator.stack.Project;
-import dev.swarmsim.simulator.stack.Project.Service;
-import dev.swarmsim.simulator.stack.ProjectLoader;
+import dev.swarmsim.simulator.engine.dockerd.SystemBackend;
+import dev.swarmsim.simulator.engine.json.ContainerJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,8 @@
 package dev.swarmsim.simulator.docker.compose;
 
-import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.FileTrees;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonView;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.CommandStreams;
 import dev.swarmsim.simulator.docker.command.DockerException;
@@ -8,13 +10,11 @@ import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.container.CreateCommand;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.stack.ComposeOptions;
-import dev.swarmsim.simulator.dockerd.ImagePull;
+import dev.swarmsim.simulator.docker.stackfile.Project;
+import dev.swarmsim.simulator.docker.stackfile.Project.Service;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineContainers;
-import dev.swarmsim.simulator.stack.Project;
-import dev.swarmsim.simulator.stack.Project.Service;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonView;
+import dev.swarmsim.simulator.engine.dockerd.ImagePull;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.image.ImageConfig;
+import dev.swarmsim.simulator.engine.image.ImageConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,9 +3,9 @@ package dev.swarmsim.simulator.docker.container;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
-import dev.swarmsim.simulator.dockerd.ImagePull;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ImageNameValidator;
+import dev.swarmsim.simulator.engine.dockerd.ImagePull;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

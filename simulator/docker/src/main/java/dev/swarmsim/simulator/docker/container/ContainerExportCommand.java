@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.docker.container;
 
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.LocalArchives;
 import dev.swarmsim.simulator.docker.command.Subcommand;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

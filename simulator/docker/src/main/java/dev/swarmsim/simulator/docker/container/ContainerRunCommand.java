@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.docker.container;
 
+import dev.swarmsim.simulator.base.text.json.JsonView;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
@@ -11,8 +13,6 @@ import dev.swarmsim.simulator.engine.ExecReader;
 import dev.swarmsim.simulator.engine.Typing;
 import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
-import dev.swarmsim.simulator.text.json.JsonView;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;

@@ -1,20 +1,20 @@
 package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.scheduler.model.Mount;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
 import dev.swarmsim.simulator.docker.output.Ports;
 import dev.swarmsim.simulator.docker.output.TabWriter;
-import dev.swarmsim.simulator.dockerd.DiskUsage;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.image.Image;
-import dev.swarmsim.simulator.json.ContainerJson;
-import dev.swarmsim.simulator.json.HumanDuration;
-import dev.swarmsim.simulator.json.Rfc3339;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.engine.dockerd.DiskUsage;
+import dev.swarmsim.simulator.engine.image.Image;
+import dev.swarmsim.simulator.engine.json.ContainerJson;
+import dev.swarmsim.simulator.engine.json.HumanDuration;
+import dev.swarmsim.simulator.engine.json.Rfc3339;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

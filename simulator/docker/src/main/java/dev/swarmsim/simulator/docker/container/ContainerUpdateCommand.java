@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.docker.container;
 
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

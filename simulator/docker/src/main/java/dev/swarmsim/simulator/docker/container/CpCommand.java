@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.archive.FileTrees;
+import dev.swarmsim.simulator.base.archive.FileTrees;
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.LocalArchives;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.command.UserFiles;
-import dev.swarmsim.simulator.dockerd.ContainerArchives;
-import dev.swarmsim.simulator.wording.Phrase;
+import dev.swarmsim.simulator.engine.dockerd.ContainerArchives;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.dockerd.ContainerBackend;
+import dev.swarmsim.simulator.engine.dockerd.ContainerBackend;
 import java.util.OptionalLong;
 import picocli.CommandLine.Option;
 

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.scheduler.model.Ulimit;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.docker.flag.ContainerValues;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.container;
 
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.docker.flag.Converters;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import picocli.CommandLine.Option;
 
 /** The limits that {@code docker run} sets and {@code docker update} changes. */

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.flag.ContainerValues;
 import dev.swarmsim.simulator.docker.flag.EndpointOptions;
 import dev.swarmsim.simulator.docker.flag.PortSpec;
 import dev.swarmsim.simulator.docker.output.DisplayText;
-import dev.swarmsim.simulator.json.ImageDocuments;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.json.ImageDocuments;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.scheduler.model.PortConfig;
+import dev.swarmsim.simulator.base.text.NaturalOrder;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.Ports;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.text.NaturalOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.docker.container;
 
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.engine.ExecReader;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.concurrent.CompletableFuture;
 
 /** Prints the output of a process in a container, and ends with its exit code. */

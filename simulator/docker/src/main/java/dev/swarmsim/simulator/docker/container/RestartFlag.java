@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.container;
 
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.util.Map;
 
 /**

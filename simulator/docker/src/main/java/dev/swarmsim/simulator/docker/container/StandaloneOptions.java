@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.EnvironmentOptions;
 import dev.swarmsim.simulator.docker.flag.HealthOptions;
 import dev.swarmsim.simulator.docker.flag.MountSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
-import dev.swarmsim.simulator.json.ContainerCreateJson;
-import dev.swarmsim.simulator.json.MountJson;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.json.ContainerCreateJson;
+import dev.swarmsim.simulator.engine.json.MountJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.docker.container;
 
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -7,10 +8,9 @@ import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
-import dev.swarmsim.simulator.dockerd.ContainerFilter;
-import dev.swarmsim.simulator.dockerd.Filters;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.wording.Phrase;
+import dev.swarmsim.simulator.engine.dockerd.ContainerFilter;
+import dev.swarmsim.simulator.engine.dockerd.Filters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

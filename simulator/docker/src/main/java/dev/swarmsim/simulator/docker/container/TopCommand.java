@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.TabWriter;
-import dev.swarmsim.simulator.json.ProcessTable;
+import dev.swarmsim.simulator.engine.json.ProcessTable;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;

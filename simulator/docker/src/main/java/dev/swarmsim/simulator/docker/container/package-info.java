@@ -3,7 +3,6 @@
  * listed in {@code ContainerCommands}.
  *
  * <p>They act on the containers of one node. {@code StandaloneOptions} builds the request body of
- * {@code run} and {@code create}. Copying and exporting files are not simulated. Internal: not a
- * supported API.
+ * {@code run} and {@code create}. Copying and exporting files are not simulated.
  */
 package dev.swarmsim.simulator.docker.container;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.docker.flag;
 
 import dev.swarmsim.scheduler.model.Ulimit;
+import dev.swarmsim.simulator.docker.opts.ExtraHost;
 import dev.swarmsim.simulator.engine.IpLiterals;
-import dev.swarmsim.simulator.opts.ExtraHost;
 import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.flag;
 
-import dev.swarmsim.simulator.opts.ResourceAmounts;
+import dev.swarmsim.simulator.docker.opts.ResourceAmounts;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

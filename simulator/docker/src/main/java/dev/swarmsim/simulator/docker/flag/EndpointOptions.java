@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.flag;
 
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.flag;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.opts.EnvFile;
+import dev.swarmsim.simulator.docker.opts.EnvFile;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;

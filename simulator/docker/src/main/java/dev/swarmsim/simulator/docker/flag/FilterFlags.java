@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.flag;
 
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.dockerd.Filters;
+import dev.swarmsim.simulator.engine.dockerd.Filters;
 import java.util.List;
 
 /** Parses {@code --filter} flags. The daemon validates their keys and values. */

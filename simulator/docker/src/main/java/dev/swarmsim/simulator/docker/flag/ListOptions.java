@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.flag;
 
-import dev.swarmsim.simulator.dockerd.Filters;
+import dev.swarmsim.simulator.engine.dockerd.Filters;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.docker.flag;
 
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.opts.ResourceAmounts;
 import dev.swarmsim.simulator.docker.output.DisplayText;
-import dev.swarmsim.simulator.opts.ResourceAmounts;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 import picocli.CommandLine.ITypeConverter;

@@ -3,6 +3,6 @@
  * variables and filters.
  *
  * <p>Start at {@code Converters}. Errors have docker's wording. Filters are only split into keys
- * and values here; the daemon validates and applies them. Internal: not a supported API.
+ * and values here; the daemon validates and applies them.
  */
 package dev.swarmsim.simulator.docker.flag;

@@ -1,10 +1,7 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.archive.FileContent;
-import dev.swarmsim.simulator.archive.FileTrees;
-import dev.swarmsim.simulator.builder.BuildRequest;
-import dev.swarmsim.simulator.builder.DockerIgnore;
-import dev.swarmsim.simulator.builder.ImageBuild;
+import dev.swarmsim.simulator.base.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileTrees;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.LocalArchives;
@@ -13,6 +10,9 @@ import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
 import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.engine.ImageNameValidator;
+import dev.swarmsim.simulator.engine.builder.BuildRequest;
+import dev.swarmsim.simulator.engine.builder.DockerIgnore;
+import dev.swarmsim.simulator.engine.builder.ImageBuild;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.archive.ArchiveBudget;
+import dev.swarmsim.simulator.base.archive.ArchiveBudget;
 import dev.swarmsim.simulator.docker.command.ArgumentCount;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;

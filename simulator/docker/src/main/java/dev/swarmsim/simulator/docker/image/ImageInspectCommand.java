@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.image;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.output.InspectingCommand;
-import dev.swarmsim.simulator.json.ImageJson;
+import dev.swarmsim.simulator.engine.json.ImageJson;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 

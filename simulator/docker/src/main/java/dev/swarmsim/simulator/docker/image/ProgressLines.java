@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.docker.image;
 
-import dev.swarmsim.simulator.builder.BuildException;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ImageProgress;
+import dev.swarmsim.simulator.engine.builder.BuildException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -2,9 +2,9 @@ package dev.swarmsim.simulator.docker.image;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
-import dev.swarmsim.simulator.dockerd.ImagePull;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.RegistryAddress;
+import dev.swarmsim.simulator.engine.dockerd.ImagePull;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.Converters;
 import dev.swarmsim.simulator.docker.flag.FilterFlags;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
-import dev.swarmsim.simulator.dockerd.ImageBackend;
+import dev.swarmsim.simulator.engine.dockerd.ImageBackend;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,6 +3,5 @@
  * builder prune}, listed in {@code ImageCommands}.
  *
  * <p>Build contexts and archives are the user's files; no command opens a real file itself.
- * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.image;

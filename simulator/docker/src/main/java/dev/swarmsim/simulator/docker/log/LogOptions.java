@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.docker.log;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
-import dev.swarmsim.simulator.dockerd.LogFilter;
-import dev.swarmsim.simulator.dockerd.Timestamps;
 import dev.swarmsim.simulator.engine.LogLine;
-import dev.swarmsim.simulator.json.Rfc3339;
+import dev.swarmsim.simulator.engine.dockerd.LogFilter;
+import dev.swarmsim.simulator.engine.dockerd.Timestamps;
+import dev.swarmsim.simulator.engine.json.Rfc3339;
 import java.util.List;
 import picocli.CommandLine.Option;
 

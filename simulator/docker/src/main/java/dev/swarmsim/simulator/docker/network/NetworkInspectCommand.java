@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.network;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.output.InspectingCommand;
-import dev.swarmsim.simulator.json.NodeNetworkJson;
+import dev.swarmsim.simulator.engine.json.NodeNetworkJson;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

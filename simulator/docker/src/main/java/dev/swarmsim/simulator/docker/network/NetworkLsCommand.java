@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.docker.network;
 
+import dev.swarmsim.simulator.base.text.NaturalOrder;
+import dev.swarmsim.simulator.base.time.VirtualClock;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
-import dev.swarmsim.simulator.dockerd.NetworkFilter;
 import dev.swarmsim.simulator.engine.NetworkInfo;
-import dev.swarmsim.simulator.text.NaturalOrder;
-import dev.swarmsim.simulator.time.VirtualClock;
+import dev.swarmsim.simulator.engine.dockerd.NetworkFilter;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

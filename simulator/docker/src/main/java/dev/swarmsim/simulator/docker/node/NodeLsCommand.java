@@ -2,14 +2,14 @@ package dev.swarmsim.simulator.docker.node;
 
 import dev.swarmsim.scheduler.model.ManagerStatus;
 import dev.swarmsim.scheduler.model.Node;
+import dev.swarmsim.simulator.base.text.NaturalOrder;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
-import dev.swarmsim.simulator.dockerd.NodeCertificates;
-import dev.swarmsim.simulator.dockerd.NodeFilter;
-import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.engine.dockerd.NodeCertificates;
+import dev.swarmsim.simulator.engine.dockerd.NodeFilter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

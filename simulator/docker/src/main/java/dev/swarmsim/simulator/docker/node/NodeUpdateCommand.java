@@ -2,12 +2,12 @@ package dev.swarmsim.simulator.docker.node;
 
 import dev.swarmsim.scheduler.model.Node;
 import dev.swarmsim.scheduler.model.NodeSpec;
+import dev.swarmsim.simulator.base.text.json.JsonException;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
-import dev.swarmsim.simulator.json.NodeJson;
-import dev.swarmsim.simulator.text.json.JsonException;
+import dev.swarmsim.simulator.engine.json.NodeJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.NodeStatus;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.simulator.json.TaskJson;
+import dev.swarmsim.simulator.engine.json.TaskJson;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.docker.output;
 
+import dev.swarmsim.simulator.base.template.GoTemplate;
+import dev.swarmsim.simulator.base.template.Struct;
+import dev.swarmsim.simulator.base.template.TemplateException;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.template.GoTemplate;
-import dev.swarmsim.simulator.template.Struct;
-import dev.swarmsim.simulator.template.TemplateException;
 import java.util.function.Supplier;
 
 /** A {@code --format} template, with docker's error messages. */

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.output;
 
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Option;

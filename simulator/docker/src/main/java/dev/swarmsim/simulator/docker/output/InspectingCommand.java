@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.docker.output;
 
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.docker.output;
 
+import dev.swarmsim.simulator.base.template.Struct;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.template.Struct;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

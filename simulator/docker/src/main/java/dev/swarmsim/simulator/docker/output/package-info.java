@@ -4,6 +4,6 @@
  *
  * <p>Start at {@code ListFormatter} for lists and at {@code InspectingCommand} for JSON. The
  * columns of a list are defined with its command; Go templates are evaluated in {@code
- * simulator.template}. Internal: not a supported API.
+ * simulator.base.template}.
  */
 package dev.swarmsim.simulator.docker.output;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.docker.payload;
 
 import dev.swarmsim.scheduler.model.Config;
-import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Lookup;
-import dev.swarmsim.simulator.json.ConfigJson;
+import dev.swarmsim.simulator.engine.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.json.ConfigJson;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.payload;
 
-import dev.swarmsim.simulator.dockerd.Dockerd;
-import dev.swarmsim.simulator.dockerd.PayloadFilter;
+import dev.swarmsim.simulator.engine.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.dockerd.PayloadFilter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;

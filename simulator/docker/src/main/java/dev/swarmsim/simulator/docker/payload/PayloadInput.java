@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.payload;
 
 import com.google.protobuf.ByteString;
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.payload;
 
 import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.Secret;
-import dev.swarmsim.simulator.json.Rfc3339;
+import dev.swarmsim.simulator.engine.json.Rfc3339;
 import java.util.Map;
 import java.util.TreeMap;
 

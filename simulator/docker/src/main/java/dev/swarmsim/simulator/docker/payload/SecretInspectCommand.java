@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.docker.payload;
 
 import dev.swarmsim.scheduler.model.Secret;
-import dev.swarmsim.simulator.dockerd.Dockerd;
 import dev.swarmsim.simulator.engine.Lookup;
-import dev.swarmsim.simulator.json.SecretJson;
+import dev.swarmsim.simulator.engine.dockerd.Dockerd;
+import dev.swarmsim.simulator.engine.json.SecretJson;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

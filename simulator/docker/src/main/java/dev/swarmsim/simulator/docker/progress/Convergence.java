@@ -6,7 +6,7 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
-import dev.swarmsim.simulator.dockerd.UpToDate;
+import dev.swarmsim.simulator.engine.dockerd.UpToDate;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

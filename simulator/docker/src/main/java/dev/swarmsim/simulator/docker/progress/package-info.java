@@ -3,6 +3,5 @@
  *
  * <p>Start at {@code Convergence}, which polls the daemon. {@code ConvergenceWatch} decides when to
  * stop, with one {@code TaskProgress} for each service mode. Nothing here changes the swarm.
- * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.progress;

@@ -6,7 +6,7 @@ import dev.swarmsim.scheduler.model.Ulimit;
 import dev.swarmsim.simulator.docker.flag.ContainerValues;
 import dev.swarmsim.simulator.docker.flag.MountSpec;
 import dev.swarmsim.simulator.docker.flag.SpecEdits;
-import dev.swarmsim.simulator.opts.CapabilityLists;
+import dev.swarmsim.simulator.docker.opts.CapabilityLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -6,9 +6,9 @@ import dev.swarmsim.scheduler.model.PortConfig;
 import dev.swarmsim.scheduler.model.Resources;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
+import dev.swarmsim.simulator.base.text.GoDuration;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.output.HumanSize;
-import dev.swarmsim.simulator.text.GoDuration;
 import java.math.BigDecimal;
 import java.util.Map;
 

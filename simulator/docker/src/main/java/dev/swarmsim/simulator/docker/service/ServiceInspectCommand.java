@@ -6,7 +6,7 @@ import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.output.InspectingCommand;
 import dev.swarmsim.simulator.engine.Lookup;
-import dev.swarmsim.simulator.json.ServiceJson;
+import dev.swarmsim.simulator.engine.json.ServiceJson;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

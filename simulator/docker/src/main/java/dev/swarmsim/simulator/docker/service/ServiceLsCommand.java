@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.docker.service;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
-import dev.swarmsim.simulator.dockerd.ServiceFilter;
+import dev.swarmsim.simulator.engine.dockerd.ServiceFilter;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -4,10 +4,10 @@ import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.ServiceSpec;
 import dev.swarmsim.scheduler.model.UpdateConfig;
 import dev.swarmsim.scheduler.model.UpdateStatus;
+import dev.swarmsim.simulator.base.text.GoDuration;
 import dev.swarmsim.simulator.docker.output.DisplayText;
-import dev.swarmsim.simulator.json.HumanDuration;
-import dev.swarmsim.simulator.json.ServiceJson;
-import dev.swarmsim.simulator.text.GoDuration;
+import dev.swarmsim.simulator.engine.json.HumanDuration;
+import dev.swarmsim.simulator.engine.json.ServiceJson;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -2,14 +2,14 @@ package dev.swarmsim.simulator.docker.service;
 
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.simulator.base.text.NaturalOrder;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.flag.ListOptions;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
 import dev.swarmsim.simulator.docker.output.Ports;
-import dev.swarmsim.simulator.dockerd.ServiceBackend;
 import dev.swarmsim.simulator.engine.ImageName;
-import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.engine.dockerd.ServiceBackend;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

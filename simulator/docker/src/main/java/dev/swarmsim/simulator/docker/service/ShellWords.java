@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker.service;
 
-import dev.swarmsim.simulator.opts.CommandWords;
+import dev.swarmsim.simulator.docker.opts.CommandWords;
 import java.util.List;
 import picocli.CommandLine.ITypeConverter;
 

@@ -4,6 +4,5 @@
  * <p>{@code ServiceCommands} lists them. {@code ServiceCreateCommand} and {@code
  * ServiceUpdateCommand} combine the {@code Options} classes, and {@code References} replaces names
  * by ids. Waiting for convergence is in {@code docker.progress}; the managers validate the spec.
- * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.docker.service;

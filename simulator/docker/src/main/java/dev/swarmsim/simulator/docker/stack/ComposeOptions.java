@@ -1,16 +1,16 @@
 package dev.swarmsim.simulator.docker.stack;
 
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.UserEnvironment;
 import dev.swarmsim.simulator.docker.command.UserFiles;
-import dev.swarmsim.simulator.json.Rfc3339;
+import dev.swarmsim.simulator.docker.stackfile.Compose;
+import dev.swarmsim.simulator.docker.stackfile.ComposeException;
+import dev.swarmsim.simulator.docker.stackfile.ComposeLoader;
+import dev.swarmsim.simulator.docker.stackfile.UnsetVariable;
+import dev.swarmsim.simulator.engine.json.Rfc3339;
 import dev.swarmsim.simulator.scenario.FileText;
-import dev.swarmsim.simulator.stack.Compose;
-import dev.swarmsim.simulator.stack.ComposeException;
-import dev.swarmsim.simulator.stack.ComposeLoader;
-import dev.swarmsim.simulator.stack.UnsetVariable;
-import dev.swarmsim.simulator.text.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.docker.stack;
 
 import dev.swarmsim.scheduler.model.Service;
+import dev.swarmsim.simulator.base.text.NaturalOrder;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.ListFormatter;
-import dev.swarmsim.simulator.stack.Namespace;
-import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.docker.stackfile.Namespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.docker.stack;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
+import dev.swarmsim.simulator.docker.stackfile.Namespace;
 import dev.swarmsim.simulator.docker.task.TasksCommand;
-import dev.swarmsim.simulator.stack.Namespace;
 import java.util.List;
 import picocli.CommandLine.Command;
 

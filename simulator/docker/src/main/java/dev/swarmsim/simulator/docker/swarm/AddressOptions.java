@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.swarm;
 
 import dev.swarmsim.simulator.docker.flag.Converters;
-import dev.swarmsim.simulator.dockerd.ListenAddress;
+import dev.swarmsim.simulator.engine.dockerd.ListenAddress;
 import picocli.CommandLine.Option;
 
 /**

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.docker.swarm;
 
 import dev.swarmsim.scheduler.model.ClusterSpec.ExternalCa;
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.docker.command.DockerException;
-import dev.swarmsim.simulator.wording.Phrase;
 import picocli.CommandLine.ITypeConverter;
 
 /** Parses {@code protocol=cfssl,url=https://ca.example.com,KEY=VALUE}. */

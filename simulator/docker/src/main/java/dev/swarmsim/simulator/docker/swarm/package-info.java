@@ -3,6 +3,6 @@
  * tokens, autolock and the root CA.
  *
  * <p>{@code ClusterOptions} has the flags that init and update share. Role changes are in {@code
- * docker.node}. Internal: not a supported API.
+ * docker.node}.
  */
 package dev.swarmsim.simulator.docker.swarm;

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.Defaults;
 import dev.swarmsim.scheduler.model.Cluster;
 import dev.swarmsim.scheduler.model.ClusterSpec;
 import dev.swarmsim.simulator.docker.command.CommandContext;
-import dev.swarmsim.simulator.json.HumanDuration;
+import dev.swarmsim.simulator.engine.json.HumanDuration;
 
 /** The lines of {@code docker info} about a swarm's settings. */
 final class ClusterLines {

@@ -5,12 +5,12 @@ import dev.swarmsim.simulator.docker.container.ContainerTable;
 import dev.swarmsim.simulator.docker.output.DisplayText;
 import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.docker.output.TabWriter;
-import dev.swarmsim.simulator.dockerd.DiskUsage;
 import dev.swarmsim.simulator.engine.ImageInfo;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.LocalImage;
 import dev.swarmsim.simulator.engine.VolumeInfo;
-import dev.swarmsim.simulator.json.HumanDuration;
+import dev.swarmsim.simulator.engine.dockerd.DiskUsage;
+import dev.swarmsim.simulator.engine.json.HumanDuration;
 import java.util.List;
 
 /** Formats the tables of {@code docker system df --verbose}. */

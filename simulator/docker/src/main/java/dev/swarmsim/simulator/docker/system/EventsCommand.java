@@ -1,16 +1,16 @@
 package dev.swarmsim.simulator.docker.system;
 
+import dev.swarmsim.simulator.base.template.Struct;
+import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.flag.FilterFlags;
 import dev.swarmsim.simulator.docker.output.FormatTemplate;
-import dev.swarmsim.simulator.dockerd.EventFilter;
-import dev.swarmsim.simulator.dockerd.Timestamps;
 import dev.swarmsim.simulator.engine.EngineEvent;
-import dev.swarmsim.simulator.json.EventJson;
-import dev.swarmsim.simulator.json.Rfc3339;
-import dev.swarmsim.simulator.template.Struct;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.engine.dockerd.EventFilter;
+import dev.swarmsim.simulator.engine.dockerd.Timestamps;
+import dev.swarmsim.simulator.engine.json.EventJson;
+import dev.swarmsim.simulator.engine.json.Rfc3339;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package dev.swarmsim.simulator.docker.system;
 
-import static dev.swarmsim.simulator.text.Durations.SECOND_NANOS;
+import static dev.swarmsim.simulator.base.text.Durations.SECOND_NANOS;
 
 import dev.swarmsim.scheduler.model.NodeDescription;
+import dev.swarmsim.simulator.base.text.NaturalOrder;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.HumanSize;
 import dev.swarmsim.simulator.docker.output.InspectOptions;
 import dev.swarmsim.simulator.engine.EngineInfo;
-import dev.swarmsim.simulator.json.InfoJson;
-import dev.swarmsim.simulator.text.NaturalOrder;
+import dev.swarmsim.simulator.engine.json.InfoJson;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;

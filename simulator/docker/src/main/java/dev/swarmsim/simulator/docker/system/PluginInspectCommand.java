@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.system;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.output.InspectingCommand;
-import dev.swarmsim.simulator.json.PluginJson;
+import dev.swarmsim.simulator.engine.json.PluginJson;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.docker.system;
 
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.Futures;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.output.InspectOptions;
-import dev.swarmsim.simulator.dockerd.SystemBackend;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.engine.dockerd.SystemBackend;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;

@@ -3,6 +3,6 @@
  * version}, {@code events}, {@code inspect}, {@code system df}, {@code system prune} and the
  * read-only {@code plugin} commands.
  *
- * <p>Plugins come from the scenario; commands cannot install them. Internal: not a supported API.
+ * <p>Plugins come from the scenario; commands cannot install them.
  */
 package dev.swarmsim.simulator.docker.system;

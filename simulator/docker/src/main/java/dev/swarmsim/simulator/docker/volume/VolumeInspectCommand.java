@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker.volume;
 
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.output.InspectingCommand;
-import dev.swarmsim.simulator.json.VolumeJson;
+import dev.swarmsim.simulator.engine.json.VolumeJson;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 

@@ -4,7 +4,5 @@
  * <p>A check listens to the control plane or the machines, and compares what happens with the
  * committed state. The first line of a failure has no generated name, since it becomes the
  * signature by which failures are told apart.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kube.check;

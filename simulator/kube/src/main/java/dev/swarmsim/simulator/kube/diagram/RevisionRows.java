@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.kube.diagram;
 
-import dev.swarmsim.simulator.cluster.diagram.DiagramRows;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.repair.StaleCache;
-import dev.swarmsim.simulator.text.json.JsonObject;
+import dev.swarmsim.simulator.run.diagram.DiagramRows;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.kube.etcd;
 
 import dev.swarmsim.kubernetes.etcd.RevisionStore;
 import dev.swarmsim.kubernetes.object.Times;
-import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.kube.wire.KubeMessage;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.machine.disk.SimDisk;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -8,7 +8,7 @@ import dev.swarmsim.raft.Entry;
 import dev.swarmsim.raft.LogPosition;
 import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.raft.storage.WriteAheadLog;
-import dev.swarmsim.simulator.disk.SimDisk;
+import dev.swarmsim.simulator.machine.disk.SimDisk;
 import java.util.List;
 import java.util.Optional;
 

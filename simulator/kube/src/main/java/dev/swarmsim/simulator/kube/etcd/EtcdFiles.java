@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileStore;
 import dev.swarmsim.simulator.container.files.HostFiles;
 import dev.swarmsim.simulator.container.files.UnixPaths;
-import dev.swarmsim.simulator.repair.StoredFiles;
+import dev.swarmsim.simulator.run.repair.StoredFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -10,9 +10,9 @@ import dev.swarmsim.raft.Input;
 import dev.swarmsim.raft.Member;
 import dev.swarmsim.raft.MembershipChange;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.explain.Quantities;
+import dev.swarmsim.simulator.base.time.WorldPart;
 import dev.swarmsim.simulator.machine.SimProcess;
-import dev.swarmsim.simulator.time.WorldPart;
+import dev.swarmsim.simulator.run.explain.Quantities;
 import java.util.Optional;
 
 /**

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.kube.etcd;
 
 import dev.swarmsim.kubernetes.etcd.EtcdPeer;
 import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.simulator.base.time.WorldPart;
 import dev.swarmsim.simulator.machine.check.GroupLinks;
-import dev.swarmsim.simulator.time.WorldPart;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -10,6 +10,6 @@
  * <p>With static pods, {@link EtcdFiles} keeps the directories and snapshots among the files of the
  * machine.
  *
- * <p>The commands of operators are in {@code kube.tools}. Internal: not a supported API.
+ * <p>The commands of operators are in {@code kube.tools}.
  */
 package dev.swarmsim.simulator.kube.etcd;

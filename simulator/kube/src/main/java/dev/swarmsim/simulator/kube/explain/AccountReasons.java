@@ -5,7 +5,7 @@ import dev.swarmsim.kubernetes.access.Authorizer;
 import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.run.explain.Conclusion;
 import java.util.List;
 import java.util.stream.Stream;
 

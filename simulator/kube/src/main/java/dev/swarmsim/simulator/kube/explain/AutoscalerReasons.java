@@ -5,7 +5,7 @@ import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.table.AutoscalerTargets;
-import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.run.explain.Conclusion;
 import java.util.stream.Stream;
 
 /** Explains what an autoscaler asks for, and what limits it. */

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.kube.explain;
 
 import dev.swarmsim.kubernetes.object.Times;
-import dev.swarmsim.simulator.disk.SimDisk;
-import dev.swarmsim.simulator.explain.Conclusion;
-import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.machine.disk.SimDisk;
+import dev.swarmsim.simulator.run.explain.Conclusion;
+import dev.swarmsim.simulator.run.explain.Quantities;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

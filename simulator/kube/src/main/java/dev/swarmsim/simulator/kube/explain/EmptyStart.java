@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.kube.explain;
 
-import dev.swarmsim.simulator.explain.Conclusion;
-import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.run.explain.Conclusion;
+import dev.swarmsim.simulator.run.explain.Quantities;
 import java.util.List;
 import java.util.Optional;
 

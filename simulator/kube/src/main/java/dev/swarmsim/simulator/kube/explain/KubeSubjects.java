@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.kube.explain;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.explain.NoSuchSubjectException;
+import dev.swarmsim.simulator.base.text.Suggestions;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.node.PodHost;
+import dev.swarmsim.simulator.run.explain.NoSuchSubjectException;
 import dev.swarmsim.simulator.scenario.expression.WorkloadName;
-import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.kube.explain;
 
 import dev.swarmsim.kubernetes.etcd.EtcdPeer;
-import dev.swarmsim.simulator.explain.Conclusion;
-import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
 import dev.swarmsim.simulator.kube.repair.StaleCache;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
+import dev.swarmsim.simulator.run.explain.Conclusion;
+import dev.swarmsim.simulator.run.explain.Quantities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

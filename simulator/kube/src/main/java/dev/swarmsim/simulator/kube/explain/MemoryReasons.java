@@ -5,8 +5,8 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Quantity;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.simulator.container.SharedMemory;
-import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.run.explain.Conclusion;
 import java.util.Optional;
 
 /**

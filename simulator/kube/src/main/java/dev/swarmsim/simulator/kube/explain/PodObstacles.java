@@ -9,7 +9,7 @@ import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.scheduling.PodForecast;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.explain.PlacementObstacle;
+import dev.swarmsim.simulator.run.explain.PlacementObstacle;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
-import dev.swarmsim.simulator.host.StandaloneContainer;
+import dev.swarmsim.simulator.container.host.StandaloneContainer;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import java.util.List;

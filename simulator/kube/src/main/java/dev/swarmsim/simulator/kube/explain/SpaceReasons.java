@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.kube.explain;
 
 import dev.swarmsim.kubernetes.object.Quantity;
-import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.kube.EtcdSpace;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.run.explain.Conclusion;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.run.explain.Conclusion;
 
 /**
  * Explains a broken pod that its stateful set does not replace, although the template has changed.

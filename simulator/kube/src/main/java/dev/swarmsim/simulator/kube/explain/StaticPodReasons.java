@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.kube.explain;
 
-import dev.swarmsim.simulator.explain.Conclusion;
-import dev.swarmsim.simulator.explain.Quantities;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.KubeadmNode;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneContainer;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.kube.repair.ManifestFaults;
+import dev.swarmsim.simulator.run.explain.Conclusion;
+import dev.swarmsim.simulator.run.explain.Quantities;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.Stream;

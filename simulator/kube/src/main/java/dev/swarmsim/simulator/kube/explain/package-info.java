@@ -5,6 +5,6 @@
  *
  * <p>{@link AccountReasons}, {@link TrafficReasons}, {@link WebhookReasons} and {@link
  * AutoscalerReasons} cover the policies, and {@link ProgramAssumptions} the programs that do not
- * run. Internal: not a supported API.
+ * run.
  */
 package dev.swarmsim.simulator.kube.explain;

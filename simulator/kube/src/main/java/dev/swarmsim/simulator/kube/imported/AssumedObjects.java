@@ -6,7 +6,7 @@ import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.time.RandomStreams;
+import dev.swarmsim.simulator.base.time.RandomStreams;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

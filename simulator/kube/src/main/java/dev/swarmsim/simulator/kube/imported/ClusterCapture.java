@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.kube.imported;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;

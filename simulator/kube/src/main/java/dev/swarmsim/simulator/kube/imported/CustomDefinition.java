@@ -5,7 +5,7 @@ import dev.swarmsim.kubernetes.custom.SchemaPruning;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.RuleTable;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import java.util.List;
 import java.util.TreeMap;
 

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.kube.imported;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
-import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.kube.imported;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.imported.HiddenValues;
-import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.base.text.Prose;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

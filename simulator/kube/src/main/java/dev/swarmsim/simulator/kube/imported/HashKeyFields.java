@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.kube.imported;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.imported.HashKeys;
-import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.engine.imported.HashKeys;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -8,7 +8,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.SimAnnotations;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.base.text.Prose;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -2,10 +2,10 @@ package dev.swarmsim.simulator.kube.imported;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
-import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.base.text.UnreadLines;
+import dev.swarmsim.simulator.base.text.json.JsonException;
+import dev.swarmsim.simulator.engine.imported.ImportException;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
-import dev.swarmsim.simulator.text.UnreadLines;
-import dev.swarmsim.simulator.text.json.JsonException;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;

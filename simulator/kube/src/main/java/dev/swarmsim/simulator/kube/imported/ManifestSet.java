@@ -4,7 +4,7 @@ import dev.swarmsim.kubernetes.api.ObjectCache;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.TreeDecoder;
-import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.imported;
 
-import dev.swarmsim.simulator.text.Prose;
+import dev.swarmsim.simulator.base.text.Prose;
 import java.util.Collection;
 import java.util.List;
 

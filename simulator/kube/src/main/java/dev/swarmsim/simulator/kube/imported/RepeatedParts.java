@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.kube.imported;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

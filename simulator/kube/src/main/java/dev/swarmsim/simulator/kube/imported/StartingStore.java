@@ -14,7 +14,7 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.rules.RuleTable;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.time.RandomStreams;
+import dev.swarmsim.simulator.base.time.RandomStreams;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

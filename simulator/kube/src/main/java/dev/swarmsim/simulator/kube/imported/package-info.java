@@ -21,7 +21,5 @@
  * </ul>
  *
  * <p>It neither runs kubectl nor starts the copy.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kube.imported;

@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.kube.kubeadm;
 import dev.swarmsim.kubernetes.kubelet.PodRuntime;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.archive.FileContent;
+import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.machine.SimProcess;
 import java.util.List;
 import java.util.Optional;

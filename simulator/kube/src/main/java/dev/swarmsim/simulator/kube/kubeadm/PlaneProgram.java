@@ -2,11 +2,11 @@ package dev.swarmsim.simulator.kube.kubeadm;
 
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.base.wording.NameTable;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.plane.ElectedProcess;
 import dev.swarmsim.simulator.kube.wire.MessagePort;
 import dev.swarmsim.simulator.kubectl.ApiEndpoint;
-import dev.swarmsim.simulator.wording.NameTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

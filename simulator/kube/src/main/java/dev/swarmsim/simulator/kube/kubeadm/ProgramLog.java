@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.kube.kubeadm;
 
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.TreeJson;
+import dev.swarmsim.simulator.base.time.LocalClock;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
-import dev.swarmsim.simulator.time.LocalClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

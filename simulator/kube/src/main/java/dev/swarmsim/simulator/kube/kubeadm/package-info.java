@@ -14,6 +14,6 @@
  *       and {@link ProgramLog} hold the logs.
  * </ul>
  *
- * <p>The programs themselves are the same as without static pods. Internal: not a supported API.
+ * <p>The programs themselves are the same as without static pods.
  */
 package dev.swarmsim.simulator.kube.kubeadm;

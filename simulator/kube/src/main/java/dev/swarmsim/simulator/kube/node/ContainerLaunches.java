@@ -11,7 +11,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.engine.ContainerPlan;
 import dev.swarmsim.simulator.engine.FrozenFields;
 import dev.swarmsim.simulator.engine.PodLabels;
-import dev.swarmsim.simulator.json.ContainerCreateJson;
+import dev.swarmsim.simulator.engine.json.ContainerCreateJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.kube.node;
 
 import dev.swarmsim.kubernetes.kubelet.PodRuntime;
+import dev.swarmsim.simulator.container.host.StandaloneContainer;
 import dev.swarmsim.simulator.engine.Container;
-import dev.swarmsim.simulator.host.StandaloneContainer;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneContainer;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneContainers;
 import dev.swarmsim.simulator.kube.kubeadm.ProgramLog;

@@ -10,7 +10,6 @@
  * kube.kubeadm}, and {@link PlaneStreams} serves their logs.
  *
  * <p>{@link PodNetwork} decides where a connection ends, and {@link PodTraffic} is its view from
- * one pod. A pod has no pause container: its address belongs to the node. Internal: not a supported
- * API.
+ * one pod. A pod has no pause container: its address belongs to the node.
  */
 package dev.swarmsim.simulator.kube.node;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.plane;
 
-import dev.swarmsim.simulator.explain.Quantities;
+import dev.swarmsim.simulator.run.explain.Quantities;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.kube.plane;
 
 import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.simulator.base.time.LocalClock;
 import dev.swarmsim.simulator.kube.wire.ProcessTimers;
-import dev.swarmsim.simulator.time.LocalClock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

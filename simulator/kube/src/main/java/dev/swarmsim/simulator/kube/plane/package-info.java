@@ -5,7 +5,5 @@
  * logs and execs on to kubelets. An {@link ElectedProcess} is a controller manager or a scheduler.
  * {@link PlaneEvents} passes what happens to listeners, and to the checks of each {@link
  * StoreHistory}.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kube.plane;

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.kube.plugin;
 
-import dev.swarmsim.simulator.cluster.ClusterContainers;
-import dev.swarmsim.simulator.cluster.RequestOutcome;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.node.PodHost;
 import dev.swarmsim.simulator.kube.node.PodNetwork;
+import dev.swarmsim.simulator.run.cluster.ClusterContainers;
+import dev.swarmsim.simulator.run.cluster.RequestOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

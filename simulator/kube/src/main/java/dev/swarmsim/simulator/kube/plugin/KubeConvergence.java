@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.kube.plugin;
 
 import dev.swarmsim.kubernetes.api.ApiRequest;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.cluster.LivenessGoal;
 import dev.swarmsim.simulator.kube.EtcdSpace;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
@@ -11,6 +10,7 @@ import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdGroup;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.node.PodHost;
+import dev.swarmsim.simulator.run.cluster.LivenessGoal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

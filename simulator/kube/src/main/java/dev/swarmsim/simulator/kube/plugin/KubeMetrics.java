@@ -1,14 +1,14 @@
 package dev.swarmsim.simulator.kube.plugin;
 
-import static dev.swarmsim.simulator.cluster.metrics.Exposition.label;
+import static dev.swarmsim.simulator.run.metrics.Exposition.label;
 
 import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.raft.Effect;
 import dev.swarmsim.raft.RaftNode;
-import dev.swarmsim.simulator.cluster.metrics.Exposition;
 import dev.swarmsim.simulator.kube.KubeSoftware;
+import dev.swarmsim.simulator.run.metrics.Exposition;
 import java.util.List;
 import java.util.function.ToLongFunction;
 

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.kube.plugin;
 
-import dev.swarmsim.simulator.cluster.ClusterSetup;
-import dev.swarmsim.simulator.cluster.OrchestratorPlugin;
 import dev.swarmsim.simulator.kube.check.KubeRule;
 import dev.swarmsim.simulator.kube.imported.ClusterFile;
 import dev.swarmsim.simulator.kube.tools.ToolClient;
 import dev.swarmsim.simulator.kubectl.KubectlCli;
+import dev.swarmsim.simulator.run.cluster.ClusterSetup;
+import dev.swarmsim.simulator.run.cluster.OrchestratorPlugin;
 import dev.swarmsim.simulator.scenario.ImportedCluster;
 import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;

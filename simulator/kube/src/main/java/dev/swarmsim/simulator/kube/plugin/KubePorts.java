@@ -3,11 +3,11 @@ package dev.swarmsim.simulator.kube.plugin;
 import dev.swarmsim.kubernetes.object.PodHostPort;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.cluster.PublishedPort;
 import dev.swarmsim.simulator.kube.KubeReplicas;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.diagram.PodNames;
 import dev.swarmsim.simulator.kube.node.PodHost;
+import dev.swarmsim.simulator.run.cluster.PublishedPort;
 import java.util.List;
 import java.util.TreeMap;
 

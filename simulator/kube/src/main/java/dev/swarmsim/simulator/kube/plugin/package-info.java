@@ -1,7 +1,5 @@
 /**
  * Kubernetes as a plug-in. Start at {@code KubePlugin}, which creates a {@code KubeCluster} around
  * the processes of {@code KubeSoftware}.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kube.plugin;

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.kube.repair;
 
 import dev.swarmsim.raft.MemberId;
-import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdFiles;
@@ -9,8 +8,9 @@ import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.etcd.SnapshotFiles;
 import dev.swarmsim.simulator.kube.etcd.StoredDatabase;
-import dev.swarmsim.simulator.repair.DataCopy;
-import dev.swarmsim.simulator.repair.DataVersion;
+import dev.swarmsim.simulator.run.quorum.RaftGroupTable;
+import dev.swarmsim.simulator.run.repair.DataCopy;
+import dev.swarmsim.simulator.run.repair.DataVersion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

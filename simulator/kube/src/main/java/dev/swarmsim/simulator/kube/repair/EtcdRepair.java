@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.kube.repair;
 
 import dev.swarmsim.kubernetes.etcd.EtcdPeer;
-import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
-import dev.swarmsim.simulator.explain.QuorumRepair;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
-import dev.swarmsim.simulator.repair.RepairGuide;
+import dev.swarmsim.simulator.run.explain.QuorumRepair;
+import dev.swarmsim.simulator.run.quorum.RaftGroupTable;
+import dev.swarmsim.simulator.run.repair.RepairGuide;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

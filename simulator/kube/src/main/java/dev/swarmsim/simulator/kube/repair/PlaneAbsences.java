@@ -2,15 +2,15 @@ package dev.swarmsim.simulator.kube.repair;
 
 import static dev.swarmsim.simulator.kube.repair.EtcdCommands.quote;
 
-import dev.swarmsim.simulator.explain.Conclusion;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneContainers;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.kube.kubeadm.StaticPodFile;
-import dev.swarmsim.simulator.repair.Absence;
-import dev.swarmsim.simulator.repair.RepairStep;
+import dev.swarmsim.simulator.run.explain.Conclusion;
+import dev.swarmsim.simulator.run.repair.Absence;
+import dev.swarmsim.simulator.run.repair.RepairStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.kube.repair;
 
-import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod.Original;
+import dev.swarmsim.simulator.run.quorum.RaftGroupTable;
 import java.util.List;
 import java.util.stream.Stream;
 

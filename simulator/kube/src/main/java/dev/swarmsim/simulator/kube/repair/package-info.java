@@ -3,7 +3,5 @@
  * and how a copy of etcd's data becomes a cluster again. {@code ManifestFaults} finds what is wrong
  * with its files, and {@code EtcdRebuild} changes the members of an etcd that works. The lines that
  * {@code recover} shares with them are in {@code EtcdCommands}.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.kube.repair;

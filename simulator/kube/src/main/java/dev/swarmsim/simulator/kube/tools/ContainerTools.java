@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.kube.tools;
 
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneContainer;
@@ -9,7 +10,6 @@ import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.kube.tools;
 
 import dev.swarmsim.kubernetes.object.Times;
-import dev.swarmsim.simulator.bounded.GoRegexp;
+import dev.swarmsim.simulator.base.bounded.GoRegexp;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
-import dev.swarmsim.simulator.json.HumanDuration;
+import dev.swarmsim.simulator.engine.json.HumanDuration;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneContainer;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;

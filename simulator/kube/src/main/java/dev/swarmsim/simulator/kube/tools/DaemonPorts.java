@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.tools;
 
-import dev.swarmsim.simulator.host.ListeningPort;
+import dev.swarmsim.simulator.container.host.ListeningPort;
 import dev.swarmsim.simulator.kube.KubeNode;
 import dev.swarmsim.simulator.kube.KubeadmNode;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;

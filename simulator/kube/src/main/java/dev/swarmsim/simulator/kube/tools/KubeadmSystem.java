@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.tools;
 
-import dev.swarmsim.simulator.cluster.MachineSystem;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.container.shell.FileAccessException;
 import dev.swarmsim.simulator.container.shell.MachineProgram;
@@ -20,7 +20,7 @@ import dev.swarmsim.simulator.kube.kubeadm.PlaneHealth;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneLaunch;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import dev.swarmsim.simulator.kube.node.PodHost;
-import dev.swarmsim.simulator.wording.Gap;
+import dev.swarmsim.simulator.run.cluster.MachineSystem;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

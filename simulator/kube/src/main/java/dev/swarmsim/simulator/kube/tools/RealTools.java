@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.kube.tools;
 
+import dev.swarmsim.simulator.base.wording.NameTable;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
-import dev.swarmsim.simulator.wording.NameTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

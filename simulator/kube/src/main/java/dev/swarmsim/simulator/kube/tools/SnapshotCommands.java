@@ -1,15 +1,15 @@
 package dev.swarmsim.simulator.kube.tools;
 
 import dev.swarmsim.kubernetes.etcd.RevisionStore;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.kube.etcd.DatabaseCopy;
 import dev.swarmsim.simulator.kube.etcd.EtcdFiles;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.kubeadm.KubeadmFiles;
 import dev.swarmsim.simulator.machine.CommandConsole;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
-import dev.swarmsim.simulator.wording.Gap;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;

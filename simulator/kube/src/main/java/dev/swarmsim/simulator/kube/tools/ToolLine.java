@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.kube.tools;
 
+import dev.swarmsim.simulator.base.text.Suggestions;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
-import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.kube.tools;
 
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.kube.etcd.EtcdMember;
-import dev.swarmsim.simulator.text.json.Json;
-import dev.swarmsim.simulator.text.json.JsonObject;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;

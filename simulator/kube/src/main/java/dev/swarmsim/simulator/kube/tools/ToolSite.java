@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.kube.tools;
 
+import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.machine.CommandConsole;
-import dev.swarmsim.simulator.wording.Gap;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;

@@ -9,6 +9,6 @@
  * <p>With static pods, {@link KubeadmSystem} gives the shell its files, {@link Crictl} and {@link
  * ProcessPrograms}.
  *
- * <p>There is no access to the values of keys. Internal: not a supported API.
+ * <p>There is no access to the values of keys.
  */
 package dev.swarmsim.simulator.kube.tools;

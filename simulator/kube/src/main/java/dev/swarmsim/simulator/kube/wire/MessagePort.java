@@ -5,7 +5,7 @@ import dev.swarmsim.raft.transport.Transport;
 import dev.swarmsim.simulator.kubectl.ApiEndpoint;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.SimProcess;
-import dev.swarmsim.simulator.net.ObjectCodec;
+import dev.swarmsim.simulator.machine.net.ObjectCodec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

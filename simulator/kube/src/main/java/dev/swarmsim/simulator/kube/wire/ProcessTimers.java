@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.kube.wire;
 
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.object.Times;
+import dev.swarmsim.simulator.base.time.VirtualClock;
 import dev.swarmsim.simulator.machine.SimProcess;
-import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.function.LongSupplier;
 
 /** The clocks of a simulated process. After {@link #stop}, none of these timers fires. */

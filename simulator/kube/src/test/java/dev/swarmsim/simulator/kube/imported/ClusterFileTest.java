@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.swarmsim.kubernetes.object.Owners;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.imported.ImportException;
+import dev.swarmsim.simulator.engine.imported.ImportException;
 import dev.swarmsim.simulator.kubectl.text.GoYaml;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.kube.imported;
 
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.imported.HiddenValues;
+import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import dev.swarmsim.simulator.kubectl.text.ManifestYaml;
-import dev.swarmsim.simulator.text.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.kube.kubeadm;
 
-import dev.swarmsim.simulator.cluster.terminal.TerminalLine;
 import dev.swarmsim.simulator.kube.kubeadm.LabRecording.Command;
 import dev.swarmsim.simulator.machine.CommandClient.Result;
 import dev.swarmsim.simulator.run.WorldStage;
+import dev.swarmsim.simulator.run.terminal.TerminalLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,6 +2,6 @@
  * The texts of {@code kubectl describe}, after kubectl's {@code pkg/describe}. They send no
  * requests.
  *
- * <p>Start at {@code Describers}, the table of kinds. Internal: not a supported API.
+ * <p>Start at {@code Describers}, the table of kinds.
  */
 package dev.swarmsim.simulator.kubectl.describe;

@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.machine.fault;
 
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.time.LocalClock;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.machine.SimMachine;
 import dev.swarmsim.simulator.machine.SimProcess;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.time.LocalClock;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

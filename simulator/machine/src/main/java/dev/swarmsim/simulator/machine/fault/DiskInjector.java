@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.machine.fault;
 
 import dev.swarmsim.raft.storage.LogDump;
-import dev.swarmsim.simulator.disk.DiskFaultState;
-import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.Injection;
+import dev.swarmsim.simulator.machine.disk.DiskFaultState;
+import dev.swarmsim.simulator.machine.disk.SimDisk;
 import dev.swarmsim.simulator.scenario.DiskFault;
 import dev.swarmsim.simulator.scenario.Distribution;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.machine.fault;
 
 import dev.swarmsim.simulator.machine.Infrastructure;
-import dev.swarmsim.simulator.net.LinkId;
-import dev.swarmsim.simulator.net.LinkSet;
-import dev.swarmsim.simulator.net.SimNetwork;
+import dev.swarmsim.simulator.machine.net.LinkId;
+import dev.swarmsim.simulator.machine.net.LinkSet;
+import dev.swarmsim.simulator.machine.net.SimNetwork;
 import dev.swarmsim.simulator.scenario.Distribution;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.machine.fault;
 
-import dev.swarmsim.simulator.disk.CrashMode;
-import dev.swarmsim.simulator.disk.SimDisk;
 import dev.swarmsim.simulator.machine.FaultEffect;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.Injection;
 import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.machine.NodeSoftware.Start;
 import dev.swarmsim.simulator.machine.SimMachine;
+import dev.swarmsim.simulator.machine.disk.CrashMode;
+import dev.swarmsim.simulator.machine.disk.SimDisk;
 import dev.swarmsim.simulator.scenario.NodeFault;
 import java.util.List;
 import java.util.Optional;

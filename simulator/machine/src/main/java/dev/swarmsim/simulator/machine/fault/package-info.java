@@ -6,7 +6,6 @@
  * dev.swarmsim.simulator.machine.Injection Injection} with the fault's effects. {@link
  * ActiveFaults} ends faults and reports those that had none.
  *
- * <p>Faults of containers and addresses are passed on to the software. Internal: not a supported
- * API.
+ * <p>Faults of containers and addresses are passed on to the software.
  */
 package dev.swarmsim.simulator.machine.fault;

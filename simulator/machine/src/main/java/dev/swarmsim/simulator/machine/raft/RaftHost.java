@@ -9,13 +9,13 @@ import dev.swarmsim.raft.RaftNode;
 import dev.swarmsim.raft.host.EffectPump;
 import dev.swarmsim.raft.storage.DiskException;
 import dev.swarmsim.raft.storage.WriteAheadLog;
-import dev.swarmsim.simulator.disk.SimDisk;
+import dev.swarmsim.simulator.base.time.WorldPart;
 import dev.swarmsim.simulator.machine.CrashTrigger;
 import dev.swarmsim.simulator.machine.DeadlineTimer;
 import dev.swarmsim.simulator.machine.SimMachine;
 import dev.swarmsim.simulator.machine.SimProcess;
+import dev.swarmsim.simulator.machine.disk.SimDisk;
 import dev.swarmsim.simulator.scenario.NodeFault;
-import dev.swarmsim.simulator.time.WorldPart;
 import java.util.List;
 
 /**

@@ -15,7 +15,7 @@ import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.machine.NodeSoftware.Start;
 import dev.swarmsim.simulator.machine.SimProcess;
 import dev.swarmsim.simulator.machine.check.RaftChecks;
-import dev.swarmsim.simulator.net.NettyWires;
+import dev.swarmsim.simulator.machine.net.NettyWires;
 import java.text.MessageFormat;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,5 @@
  *
  * <p>{@link RaftHost} runs the member on the machine's disk and clock, and passes its other effects
  * to an application, such as a Swarm manager. {@link RaftTrace} adds its steps to the trace.
- * Internal: not a supported API.
  */
 package dev.swarmsim.simulator.machine.raft;

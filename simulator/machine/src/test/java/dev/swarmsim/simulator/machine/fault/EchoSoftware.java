@@ -5,7 +5,7 @@ import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.MachineSoftware;
 import dev.swarmsim.simulator.machine.NodeSoftware;
 import dev.swarmsim.simulator.machine.SimProcess;
-import dev.swarmsim.simulator.net.NumberCodec;
+import dev.swarmsim.simulator.machine.net.NumberCodec;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario.commandline;
 
-import dev.swarmsim.simulator.text.SecretRules;
+import dev.swarmsim.simulator.base.text.SecretRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

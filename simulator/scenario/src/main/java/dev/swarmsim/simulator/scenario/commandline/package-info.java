@@ -3,7 +3,5 @@
  *
  * <p>Start at {@code DockerCommandLine}, which splits a line into words as a shell does. {@code
  * Passwords} removes passwords from a line for logs and reports.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.scenario.commandline;

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.scenario.expression;
 
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.text.Suggestions;
+import dev.swarmsim.simulator.base.text.TextException;
 import dev.swarmsim.simulator.scenario.expression.Expression.Junction;
 import dev.swarmsim.simulator.scenario.expression.Expression.Relation;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.text.Suggestions;
-import dev.swarmsim.simulator.text.TextException;
 import java.util.ArrayList;
 import java.util.List;
 

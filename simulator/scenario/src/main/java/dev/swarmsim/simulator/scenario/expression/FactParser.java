@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario.expression;
 
-import dev.swarmsim.simulator.text.Suggestions;
-import dev.swarmsim.simulator.text.TextException;
+import dev.swarmsim.simulator.base.text.Suggestions;
+import dev.swarmsim.simulator.base.text.TextException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

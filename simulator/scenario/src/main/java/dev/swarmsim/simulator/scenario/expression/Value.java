@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario.expression;
 
-import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.base.text.Durations;
 
 /** A value in a condition; {@code toString} returns the scenario syntax. */
 public sealed interface Value {

@@ -6,6 +6,6 @@
  * typed {@link dev.swarmsim.simulator.scenario.expression.Expression}. A {@link
  * dev.swarmsim.simulator.scenario.expression.Condition} evaluates it against {@link
  * dev.swarmsim.simulator.scenario.expression.Facts} and explains the result. There are no variables
- * or loops, and a condition sees only the current state. Internal: not a supported API.
+ * or loops, and a condition sees only the current state.
  */
 package dev.swarmsim.simulator.scenario.expression;

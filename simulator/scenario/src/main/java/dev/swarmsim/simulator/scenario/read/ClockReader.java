@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.text.TextException;
 import dev.swarmsim.simulator.scenario.ClockModel;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
 import dev.swarmsim.simulator.scenario.yaml.input.Scalars;
 import dev.swarmsim.simulator.scenario.yaml.input.Section;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.text.TextException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

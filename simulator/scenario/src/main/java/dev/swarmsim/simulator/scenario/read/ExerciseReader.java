@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Exercise;
@@ -11,7 +12,6 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
 import dev.swarmsim.simulator.scenario.yaml.input.Section;
-import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

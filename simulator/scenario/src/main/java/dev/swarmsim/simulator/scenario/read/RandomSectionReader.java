@@ -1,5 +1,8 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.base.text.Suggestions;
+import dev.swarmsim.simulator.base.text.TextException;
+import dev.swarmsim.simulator.base.time.RandomStreams;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.LivenessPlan;
@@ -16,9 +19,6 @@ import dev.swarmsim.simulator.scenario.yaml.input.Scalars;
 import dev.swarmsim.simulator.scenario.yaml.input.Section;
 import dev.swarmsim.simulator.scenario.yaml.input.YamlTree;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
-import dev.swarmsim.simulator.text.Suggestions;
-import dev.swarmsim.simulator.text.TextException;
-import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.time.VirtualClock;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
@@ -26,8 +28,6 @@ import dev.swarmsim.simulator.scenario.yaml.input.Problems;
 import dev.swarmsim.simulator.scenario.yaml.input.Scalars;
 import dev.swarmsim.simulator.scenario.yaml.input.Section;
 import dev.swarmsim.simulator.scenario.yaml.input.YamlTree;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.time.VirtualClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;

@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Expectations;
 import dev.swarmsim.simulator.scenario.Step;
@@ -7,7 +8,6 @@ import dev.swarmsim.simulator.scenario.Trigger;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
 import dev.swarmsim.simulator.scenario.yaml.input.Scalars;
 import dev.swarmsim.simulator.scenario.yaml.input.Section;
-import dev.swarmsim.simulator.text.Durations;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.scenario.read;
 
+import dev.swarmsim.simulator.base.text.TextException;
 import dev.swarmsim.simulator.scenario.Range;
 import dev.swarmsim.simulator.scenario.Template;
 import dev.swarmsim.simulator.scenario.yaml.input.Problems;
 import dev.swarmsim.simulator.scenario.yaml.input.Scalars;
 import dev.swarmsim.simulator.scenario.yaml.input.Section;
-import dev.swarmsim.simulator.text.TextException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

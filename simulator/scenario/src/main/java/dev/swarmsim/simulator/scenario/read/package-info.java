@@ -21,7 +21,5 @@
  * <p>{@code CapabilityKeys} reports the keys that the orchestrator does not support. {@code
  * ScenarioDocument} and {@code DocumentValue} offer the same readers to formats that embed
  * scenarios, such as lessons.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.scenario.read;

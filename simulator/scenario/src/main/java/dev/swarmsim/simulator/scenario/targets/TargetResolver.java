@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.scenario.targets;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.ClusterWords;
 import dev.swarmsim.simulator.scenario.Target;
-import dev.swarmsim.simulator.wording.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.scenario.targets;
 
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.scenario.Target;
-import dev.swarmsim.simulator.wording.Phrase;
 
 /** Thrown if a target currently matches no node; the message gives the reason. No stack trace. */
 public final class UnresolvedTargetException extends RuntimeException {

@@ -3,7 +3,5 @@
  *
  * <p>Start at {@code TargetResolver}. It sees the cluster only through {@code ClusterFacts}, and
  * throws {@code UnresolvedTargetException} if no node matches.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.scenario.targets;

@@ -1,11 +1,11 @@
 package dev.swarmsim.simulator.scenario.write;
 
+import dev.swarmsim.simulator.base.text.ByteSizes;
 import dev.swarmsim.simulator.scenario.Behaviour;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.Distribution;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
-import dev.swarmsim.simulator.text.ByteSizes;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

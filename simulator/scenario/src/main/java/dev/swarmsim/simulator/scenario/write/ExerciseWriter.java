@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.scenario.write;
 
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.Claim;
 import dev.swarmsim.simulator.scenario.Criterion;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
-import dev.swarmsim.simulator.text.Durations;
 import java.util.List;
 
 /** Writes {@code exercise:}, as {@code ExerciseReader} reads it. */

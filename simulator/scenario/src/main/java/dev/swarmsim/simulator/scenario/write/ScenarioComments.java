@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.scenario.write;
 
+import dev.swarmsim.simulator.base.text.Prose;
 import dev.swarmsim.simulator.scenario.Step;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
-import dev.swarmsim.simulator.text.Prose;
 import java.util.List;
 import java.util.Map;
 

@@ -1,5 +1,7 @@
 package dev.swarmsim.simulator.scenario.write;
 
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.time.VirtualClock;
 import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.Expectations;
@@ -14,8 +16,6 @@ import dev.swarmsim.simulator.scenario.read.EmbeddedSwarm;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.time.VirtualClock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

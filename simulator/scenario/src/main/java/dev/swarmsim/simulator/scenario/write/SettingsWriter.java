@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.scenario.write;
 
 import dev.swarmsim.raft.RaftConfig;
 import dev.swarmsim.raft.quorum.QuorumRule;
+import dev.swarmsim.simulator.base.text.ByteSizes;
 import dev.swarmsim.simulator.scenario.ClockModel;
 import dev.swarmsim.simulator.scenario.ClusterLayout;
 import dev.swarmsim.simulator.scenario.DiskModel;
@@ -11,7 +12,6 @@ import dev.swarmsim.simulator.scenario.NodeGroup;
 import dev.swarmsim.simulator.scenario.Settings;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
 import dev.swarmsim.simulator.scenario.yaml.output.YamlScalars;
-import dev.swarmsim.simulator.text.ByteSizes;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.swarmsim.simulator.scenario.write;
 
+import dev.swarmsim.simulator.base.text.Durations;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.TargetText;
 import dev.swarmsim.simulator.scenario.yaml.output.FlowMap;
-import dev.swarmsim.simulator.text.Durations;
 
 /** Writes a step's action in the format of {@code StepActionReader}. */
 final class StepActionWriter {

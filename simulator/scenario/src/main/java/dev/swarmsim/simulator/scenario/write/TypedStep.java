@@ -1,5 +1,6 @@
 package dev.swarmsim.simulator.scenario.write;
 
+import dev.swarmsim.simulator.base.text.Suggestions;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
 import dev.swarmsim.simulator.scenario.FaultCatalogue;
@@ -9,7 +10,6 @@ import dev.swarmsim.simulator.scenario.StoreFault;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
-import dev.swarmsim.simulator.text.Suggestions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

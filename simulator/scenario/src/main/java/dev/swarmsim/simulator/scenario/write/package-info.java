@@ -4,7 +4,5 @@
  * <p>Start at {@code ScenarioWriter}, which calls one writer for each section and omits defaults.
  * {@code TypedStep} writes the step for the plain words that a person types, such as {@code crash
  * m2 m3}.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.scenario.write;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.swarmsim.simulator.base.time.RandomStreams;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.Target;
 import dev.swarmsim.simulator.scenario.Target.Group;
-import dev.swarmsim.simulator.time.RandomStreams;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

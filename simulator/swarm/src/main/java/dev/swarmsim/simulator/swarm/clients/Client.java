@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.swarm.clients;
 
-import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.run.history.ClientOperation;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.swarm.clients.Registers.Entry;
-import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.swarm.clients;
 
-import dev.swarmsim.simulator.history.ClientOperation;
-import dev.swarmsim.simulator.history.ObjectModel;
+import dev.swarmsim.simulator.run.history.ClientOperation;
+import dev.swarmsim.simulator.run.history.ObjectModel;
 import java.util.Optional;
 
 /**

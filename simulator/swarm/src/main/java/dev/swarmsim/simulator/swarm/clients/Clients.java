@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.swarm.clients;
 
-import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.run.history.ClientOperation;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
-import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -9,7 +9,7 @@ import dev.swarmsim.simulator.check.ControlCall;
 import dev.swarmsim.simulator.check.ObjectWrite;
 import dev.swarmsim.simulator.check.StoreCommit;
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.SimulatedClients;
+import dev.swarmsim.simulator.run.cluster.SimulatedClients;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.swarm.clients;
 
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.simulator.history.ClientOperation;
-import dev.swarmsim.simulator.history.ClientOperation.Judged;
-import dev.swarmsim.simulator.history.ClientOperation.Outcome;
-import dev.swarmsim.simulator.history.ObjectModel;
+import dev.swarmsim.simulator.base.wording.Phrase;
+import dev.swarmsim.simulator.run.history.ClientOperation;
+import dev.swarmsim.simulator.run.history.ClientOperation.Judged;
+import dev.swarmsim.simulator.run.history.ClientOperation.Outcome;
+import dev.swarmsim.simulator.run.history.ObjectModel;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.swarm.clients.Registers.Entry;
-import dev.swarmsim.simulator.wording.Phrase;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -6,7 +6,7 @@ import dev.swarmsim.scheduler.model.Config;
 import dev.swarmsim.scheduler.model.ConfigSpec;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.simulator.history.ObjectModel;
+import dev.swarmsim.simulator.run.history.ObjectModel;
 import java.util.Optional;
 
 /**

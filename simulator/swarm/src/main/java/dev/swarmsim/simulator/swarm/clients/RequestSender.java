@@ -2,13 +2,13 @@ package dev.swarmsim.simulator.swarm.clients;
 
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
+import dev.swarmsim.simulator.base.time.EventQueue;
+import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.targets.TargetResolver;
 import dev.swarmsim.simulator.scenario.targets.UnresolvedTargetException;
-import dev.swarmsim.simulator.time.EventQueue;
-import dev.swarmsim.simulator.wording.Phrase;
-import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.swarm.clients;
 
 import dev.swarmsim.simulator.check.SwarmObserver;
-import dev.swarmsim.simulator.cluster.SimulatedClients;
-import dev.swarmsim.simulator.history.ClientOperation;
+import dev.swarmsim.simulator.run.cluster.SimulatedClients;
+import dev.swarmsim.simulator.run.history.ClientOperation;
 import java.util.List;
 import java.util.function.Consumer;
 

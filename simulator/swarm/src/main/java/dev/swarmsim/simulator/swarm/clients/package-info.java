@@ -9,7 +9,5 @@
  * manager/controlapi}: {@code s.store.View}), so a partitioned leader returns stale data until it
  * steps down. Writes are therefore linearizable and reads are not, and the two are checked
  * separately. A rejection counts as a read, since it reveals the object's state.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.swarm.clients;

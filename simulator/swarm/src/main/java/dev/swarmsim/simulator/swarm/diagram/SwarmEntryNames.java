@@ -13,9 +13,9 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.cluster.NodeStates;
-import dev.swarmsim.simulator.cluster.diagram.EntryName;
 import dev.swarmsim.simulator.engine.ImageName;
+import dev.swarmsim.simulator.run.cluster.NodeStates;
+import dev.swarmsim.simulator.run.diagram.EntryName;
 import java.util.List;
 import java.util.Optional;
 

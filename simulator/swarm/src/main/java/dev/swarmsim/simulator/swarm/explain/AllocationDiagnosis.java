@@ -3,8 +3,8 @@ package dev.swarmsim.simulator.swarm.explain;
 import dev.swarmsim.scheduler.allocator.AllocationReason;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
-import dev.swarmsim.simulator.cluster.reason.UnitCause;
+import dev.swarmsim.simulator.run.reason.FactReason.Kind;
+import dev.swarmsim.simulator.run.reason.UnitCause;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -5,9 +5,9 @@ import dev.swarmsim.scheduler.model.RestartPolicy;
 import dev.swarmsim.scheduler.model.Service;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
-import dev.swarmsim.simulator.cluster.reason.FactReason.Kind;
-import dev.swarmsim.simulator.cluster.reason.UnitCause;
-import dev.swarmsim.simulator.text.GoDuration;
+import dev.swarmsim.simulator.base.text.GoDuration;
+import dev.swarmsim.simulator.run.reason.FactReason.Kind;
+import dev.swarmsim.simulator.run.reason.UnitCause;
 import java.util.Optional;
 
 /** Names the setting that prevents or delays the replacement of a task. */

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.swarm.explain;
 
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.run.explain.Conclusion;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -6,7 +6,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.placement.PlacementExplainer;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.explain.Conclusion;
+import dev.swarmsim.simulator.run.explain.Conclusion;
 import java.util.List;
 import java.util.Optional;
 

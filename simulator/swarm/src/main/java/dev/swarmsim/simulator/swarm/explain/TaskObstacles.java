@@ -9,7 +9,7 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.placement.TaskForecast;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.explain.PlacementObstacle;
+import dev.swarmsim.simulator.run.explain.PlacementObstacle;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

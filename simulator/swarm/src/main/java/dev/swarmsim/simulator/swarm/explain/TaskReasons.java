@@ -11,7 +11,7 @@ import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.scheduler.placement.Constraint;
 import dev.swarmsim.scheduler.store.ObjectKind;
 import dev.swarmsim.scheduler.store.StoreView;
-import dev.swarmsim.simulator.explain.Quantities;
+import dev.swarmsim.simulator.run.explain.Quantities;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;

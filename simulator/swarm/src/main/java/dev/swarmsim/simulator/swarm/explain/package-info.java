@@ -5,7 +5,5 @@
  * created, placed and stopped, and which task stopped an update. An explanation ends with
  * conclusions: the setting that decided, its value, and what to change. {@code PolicyDiagnosis}
  * collects them from one class per policy, such as {@code RestartDiagnosis}.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.swarm.explain;

@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.swarm.repair;
 
-import dev.swarmsim.simulator.cluster.quorum.RaftGroupTable;
-import dev.swarmsim.simulator.explain.QuorumRepair;
-import dev.swarmsim.simulator.repair.RepairGuide;
+import dev.swarmsim.simulator.run.explain.QuorumRepair;
+import dev.swarmsim.simulator.run.quorum.RaftGroupTable;
+import dev.swarmsim.simulator.run.repair.RepairGuide;
 import dev.swarmsim.simulator.scenario.expression.Facts;
-import dev.swarmsim.simulator.world.SimWorld;
+import dev.swarmsim.simulator.swarm.world.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,5 @@
 /**
  * Swarm's part of {@code explain quorum}. {@code SwarmGuide} says why a manager is absent, and how
  * a copy becomes a swarm again. {@code SwarmRebuild} changes the nodes of a swarm that works.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.swarm.repair;

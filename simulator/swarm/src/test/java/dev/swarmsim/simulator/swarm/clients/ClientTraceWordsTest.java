@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.swarm.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.history.ClientOperation.Outcome;
-import dev.swarmsim.simulator.history.ObjectModel;
+import dev.swarmsim.simulator.run.history.ClientOperation.Outcome;
+import dev.swarmsim.simulator.run.history.ObjectModel;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

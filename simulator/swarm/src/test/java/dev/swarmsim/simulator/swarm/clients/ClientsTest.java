@@ -3,12 +3,12 @@ package dev.swarmsim.simulator.swarm.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.history.ClientOperation;
-import dev.swarmsim.simulator.history.ClientOperation.Outcome;
-import dev.swarmsim.simulator.history.HistoryChecker;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.Observer;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.history.ClientOperation;
+import dev.swarmsim.simulator.run.history.ClientOperation.Outcome;
+import dev.swarmsim.simulator.run.history.HistoryChecker;
 import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;

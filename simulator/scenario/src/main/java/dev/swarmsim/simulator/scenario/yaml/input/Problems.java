@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.scenario.yaml.input;
 
+import dev.swarmsim.simulator.base.text.Suggestions;
+import dev.swarmsim.simulator.base.text.TextException;
 import dev.swarmsim.simulator.scenario.Problem;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import dev.swarmsim.simulator.text.Suggestions;
-import dev.swarmsim.simulator.text.TextException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

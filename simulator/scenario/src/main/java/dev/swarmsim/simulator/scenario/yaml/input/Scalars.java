@@ -1,10 +1,10 @@
 package dev.swarmsim.simulator.scenario.yaml.input;
 
+import dev.swarmsim.simulator.base.text.ByteSizes;
+import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.text.TextException;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import dev.swarmsim.simulator.scenario.Distribution;
-import dev.swarmsim.simulator.text.ByteSizes;
-import dev.swarmsim.simulator.text.Durations;
-import dev.swarmsim.simulator.text.TextException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.scenario.yaml.output;
 
-import dev.swarmsim.simulator.text.Durations;
+import dev.swarmsim.simulator.base.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

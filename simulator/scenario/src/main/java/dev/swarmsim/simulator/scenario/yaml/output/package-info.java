@@ -3,7 +3,5 @@
  *
  * <p>Start at {@code YamlScalars}, which quotes a text where that is needed. {@code FlowMap} builds
  * a mapping in braces.
- *
- * <p>Internal: not a supported API.
  */
 package dev.swarmsim.simulator.scenario.yaml.output;

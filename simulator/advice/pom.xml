@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.swarmsim</groupId>
+    <artifactId>swarmsim-simulator</artifactId>
+    <version>0.7.0</version>
+  </parent>
+
+  <artifactId>swarmsim-advice</artifactId>
+  <name>swarmsim-advice</name>
+  <description>Answers for operators: plan, survive, maintenance and recovery.</description>
+
+  <properties>
+    <swarmsim.module.name>dev.swarmsim.simulator.advice</swarmsim.module.name>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-runner</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,2 @@
+/** Kubernetes' answers to the operators' questions. */
+package dev.swarmsim.simulator.advice.kube.advisor;

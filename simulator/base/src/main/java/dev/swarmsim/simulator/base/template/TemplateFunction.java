@@ -1,0 +1,7 @@
+package dev.swarmsim.simulator.base.template;
+
+/** A function that a template can call. */
+@FunctionalInterface
+interface TemplateFunction {
+  Object call(Arguments arguments);
+}

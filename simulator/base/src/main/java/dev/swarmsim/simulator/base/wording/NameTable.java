@@ -1,0 +1,46 @@
+package dev.swarmsim.simulator.base.wording;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A resource that lists the real flags or subcommands of programs, read on first use. The list
+ * distinguishes a real but unsimulated name (a {@link Gap}) from a typo. A row has the form {@code
+ * KEY, KEY: NAME NAME}, and the rows of a key add up. A line that begins with {@code #} is a
+ * comment.
+ */
+public final class NameTable {
+  private final Class<?> owner;
+  private final String file;
+  private volatile String text;
+
+  /** Names a file in the package of a class. */
+  public NameTable(Class<?> owner, String file) {
+    this.owner = owner;
+    this.file = file;
+  }
+
+  /** Returns the names in all rows of a key; the key {@code *} selects every row. */
+  public List<String> get(String key) {
+    if (text == null) {
+      try (InputStream in = owner.getResourceAsStream(file)) {
+        text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      } catch (IOException unreadable) {
+        throw new UncheckedIOException(unreadable);
+      }
+    }
+
+    var names = new ArrayList<String>();
+    for (String row : text.lines().filter(line -> !line.matches("#.*|")).toList()) {
+      String[] sides = row.split(": ", 2);
+      if (key.equals("*") || List.of(sides[0].split(", ", -1)).contains(key)) {
+        names.addAll(List.of(sides[1].split(" ", -1)));
+      }
+    }
+    return names;
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * Common parts of stored files: {@link dev.swarmsim.simulator.stored.Build} identifies the writer,
- * {@link dev.swarmsim.simulator.stored.Checksum} detects damage, {@link
- * dev.swarmsim.simulator.stored.ReplacedFile} replaces a file only when the new one is complete,
- * and {@link dev.swarmsim.simulator.stored.StoredLines} reads JSON Lines files. The packages that
- * write the files define their content; docs/internals/stored-data.md lists all formats. Internal:
- * not a supported API.
- */
-package dev.swarmsim.simulator.stored;

@@ -1,7 +1,0 @@
-package dev.swarmsim.simulator.template;
-
-/** A function that a template can call. */
-@FunctionalInterface
-interface TemplateFunction {
-  Object call(Arguments arguments);
-}

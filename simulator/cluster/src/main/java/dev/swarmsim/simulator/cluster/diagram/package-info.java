@@ -1,8 +1,0 @@
-/**
- * What an orchestrator needs to draw its objects. It implements {@code ObjectDrawing}, and writes
- * {@code DiagramRows}. The recorder of machines, members and faults is in the module {@code
- * report}.
- *
- * <p>Internal: not a supported API.
- */
-package dev.swarmsim.simulator.cluster.diagram;

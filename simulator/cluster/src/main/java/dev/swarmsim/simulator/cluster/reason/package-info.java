@@ -1,7 +1,0 @@
-/**
- * Why a fact has its value, as a value that can be compared. Start at {@code FactReason}. {@code
- * Writability} decides for all orchestrators whether a write can commit.
- *
- * <p>Internal: not a supported API.
- */
-package dev.swarmsim.simulator.cluster.reason;

@@ -1,9 +1,0 @@
-/**
- * Runs the steps of a scenario on a cluster. Start at {@code StepRunner}: it resolves targets, and
- * passes a step to the faults, to {@code CommandSteps} or to {@code QuerySteps}. {@code
- * ExpectationWatch} schedules the claims, {@code HistoryWatch} checks the clients, and the {@code
- * Ledger} collects the results.
- *
- * <p>Internal: not a supported API.
- */
-package dev.swarmsim.simulator.cluster.steps;

@@ -1,8 +1,0 @@
-package dev.swarmsim.simulator.host;
-
-/**
- * A TCP port on which a process of a machine listens.
- *
- * @param address as {@code ss} shows it; {@code *} for all
- */
-public record ListeningPort(String address, int number, String process) {}

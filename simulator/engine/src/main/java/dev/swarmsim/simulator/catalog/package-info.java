@@ -1,8 +1,0 @@
-/**
- * Public images, which exist without a build or push. A {@link PublicImage} is derived from its
- * name: from the facts in {@link CatalogEntry} if it is well known, otherwise from defaults.
- *
- * <p>Nothing is downloaded, and the files of these images are unknown. Internal: not a supported
- * API.
- */
-package dev.swarmsim.simulator.catalog;

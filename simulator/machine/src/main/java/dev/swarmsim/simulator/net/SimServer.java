@@ -1,8 +1,0 @@
-package dev.swarmsim.simulator.net;
-
-/** Listener on a simulated port. Runs on the node's {@link NodeGate}. */
-@FunctionalInterface
-interface SimServer {
-  /** Accepts a connection and returns its local endpoint. */
-  Endpoint accept(SimConnection connection);
-}

@@ -1,8 +1,0 @@
-package dev.swarmsim.simulator.net;
-
-class DirectWiresTest extends WiresContract {
-  @Override
-  Wires wires(SimNetwork network) {
-    return TestHosts.direct(network);
-  }
-}

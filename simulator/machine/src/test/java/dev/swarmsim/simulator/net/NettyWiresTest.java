@@ -1,8 +1,0 @@
-package dev.swarmsim.simulator.net;
-
-class NettyWiresTest extends WiresContract {
-  @Override
-  Wires wires(SimNetwork network) {
-    return TestHosts.netty(network);
-  }
-}

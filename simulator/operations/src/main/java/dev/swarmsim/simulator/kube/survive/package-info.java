@@ -1,7 +1,0 @@
-/**
- * The rules of {@code survive} for Kubernetes. Start at {@code KubeLosses}; {@code Rescheduling}
- * places the pods of lost nodes without a run, as far as {@code QuotaRoom} admits them.
- *
- * <p>Internal: not a supported API.
- */
-package dev.swarmsim.simulator.kube.survive;

@@ -1,6 +1,0 @@
-/**
- * Swarm's answers to the operators' questions.
- *
- * <p>Internal: not a supported API.
- */
-package dev.swarmsim.simulator.swarm.advisor;

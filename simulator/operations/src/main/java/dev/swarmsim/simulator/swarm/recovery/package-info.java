@@ -1,6 +1,0 @@
-/**
- * Restores a lost quorum in a rehearsal, for {@code swarmsim recover}. {@link QuorumRecovery}
- * compares the {@code RecoveryRoutes}; a {@code RecoveryAttempt} runs the steps of one and measures
- * what they cost. Internal: not a supported API.
- */
-package dev.swarmsim.simulator.swarm.recovery;

@@ -1,8 +1,0 @@
-/**
- * Says why a check has failed. {@code ReasonWatch} reads the reason from the cluster at the time of
- * the failure, which is cheap enough for every run of a campaign. It runs nothing again; the
- * package {@code cause} does that.
- *
- * <p>Internal: not a supported API.
- */
-package dev.swarmsim.simulator.diagnosis;

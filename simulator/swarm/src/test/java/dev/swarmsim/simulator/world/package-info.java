@@ -1,2 +1,0 @@
-/** Tests of whole swarms against the recorded behaviour of a real one. */
-package dev.swarmsim.simulator.world;
