@@ -64,10 +64,10 @@ final class CommandTable {
           group(
               "Live swarm or cluster",
               new Row("serve", ServeCommand::new),
-              new Row("docker", (simulator, context) -> new DockerCommand(context)),
-              new Row("kubectl", (simulator, context) -> new KubectlCommand(context)),
-              new Row("fault", (simulator, context) -> new FaultCommand(context)),
-              new Row("live", (simulator, context) -> new LiveCommand(context))),
+              new Row("docker", (_, context) -> new DockerCommand(context)),
+              new Row("kubectl", (_, context) -> new KubectlCommand(context)),
+              new Row("fault", (_, context) -> new FaultCommand(context)),
+              new Row("live", (_, context) -> new LiveCommand(context))),
           group(
               "Replay and debug",
               new Row("explain", ExplainCommand::new),
@@ -85,10 +85,10 @@ final class CommandTable {
               new Row("validate", ValidateCommand::new)),
           group(
               "Your own swarm or cluster",
-              new Row("import", (simulator, context) -> new ImportCommand(context)),
+              new Row("import", (_, context) -> new ImportCommand(context)),
               new Row("check", CheckCommand::new),
               new Row("plan", PlanCommand::new),
-              new Row("diff", (simulator, context) -> new SwarmDiffCommand(context)),
+              new Row("diff", (_, context) -> new SwarmDiffCommand(context)),
               new Row("survive", SurviveCommand::new),
               new Row("safe", SafeCommand::new),
               new Row("reboots", RebootsCommand::new),
@@ -96,15 +96,15 @@ final class CommandTable {
               new Row("recover", RecoverCommand::new)),
           group(
               "Real Raft (not simulated)",
-              new Row("raft-node", (simulator, context) -> new RaftNodeCommand(context)),
-              new Row("raft-client", (simulator, context) -> new RaftClientCommand()),
-              new Row("wal", (simulator, context) -> new WalCommand(context))),
+              new Row("raft-node", (_, context) -> new RaftNodeCommand(context)),
+              new Row("raft-client", (_, _) -> new RaftClientCommand()),
+              new Row("wal", (_, context) -> new WalCommand(context))),
           group(
               "Other",
               new Row("list", ListCommand::new),
-              new Row(COMPLETION, (simulator, context) -> new CompletionCommand()),
-              new Row("version", (simulator, context) -> new VersionCommand()),
-              new Row(HELP, (simulator, context) -> new HelpCommand(namesByHeading()))));
+              new Row(COMPLETION, (_, _) -> new CompletionCommand()),
+              new Row("version", (_, _) -> new VersionCommand()),
+              new Row(HELP, (_, _) -> new HelpCommand(namesByHeading()))));
 
   /** Commands that share a heading in {@code help all}, and a package. */
   record Group(String heading, List<Row> rows) {}

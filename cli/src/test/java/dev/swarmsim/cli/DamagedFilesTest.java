@@ -137,7 +137,7 @@ class DamagedFilesTest {
   /** The runs of a file; none that is damaged is left out. */
   private static List<String> runs(Path file) throws IOException {
     var runs = new ArrayList<String>();
-    ResultLog.read(file, (run, build) -> runs.add(run.result().toJson()));
+    ResultLog.read(file, (run, _) -> runs.add(run.result().toJson()));
     return runs;
   }
 
@@ -168,7 +168,7 @@ class DamagedFilesTest {
     for (int length = last + 1; length < whole.length - 1; length += 7) {
       Files.write(copy, Arrays.copyOf(whole, length));
       var seeds = new ArrayList<Long>();
-      ResultLog.read(copy, (run, build) -> seeds.add(run.result().seed()));
+      ResultLog.read(copy, (run, _) -> seeds.add(run.result().seed()));
 
       assertEquals(7, seeds.size());
     }

@@ -69,7 +69,7 @@ public final class FakeSimulator implements Simulator {
   @Override
   public ScenarioReader reader() {
     return ScenarioReader.of(
-        new Dialect(List.of("one-leader-per-term"), line -> Optional.empty()),
+        new Dialect(List.of("one-leader-per-term"), _ -> Optional.empty()),
         OrchestratorProfile.SWARM,
         OrchestratorProfile.KUBERNETES);
   }

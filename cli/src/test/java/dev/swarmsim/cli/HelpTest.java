@@ -21,7 +21,7 @@ class HelpTest {
 
   /** Returns the output of a command that several tests read. */
   private String printed(String... arguments) {
-    return PRINTED.computeIfAbsent(List.of(arguments), words -> shell.type(arguments).out());
+    return PRINTED.computeIfAbsent(List.of(arguments), _ -> shell.type(arguments).out());
   }
 
   static List<String> commands() {

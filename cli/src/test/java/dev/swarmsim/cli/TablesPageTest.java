@@ -44,18 +44,18 @@ final class TablesPageTest {
     table(
         "built-in-checks",
         "RaftRule",
-        old -> Stream.of(RaftRule.values()).map(rule -> row(code(rule.checkName()), rule.about())));
+        _ -> Stream.of(RaftRule.values()).map(rule -> row(code(rule.checkName()), rule.about())));
     table(
         "built-in-checks",
         "Checks",
-        old ->
+        _ ->
             Checks.ALL.stream()
                 .skip(RaftRule.values().length)
                 .map(kind -> row(code(kind.name()), kind.about())));
     table(
         "built-in-checks",
         "KubeRule",
-        old -> Stream.of(KubeRule.values()).map(rule -> row(code(rule.checkName()), rule.about())));
+        _ -> Stream.of(KubeRule.values()).map(rule -> row(code(rule.checkName()), rule.about())));
   }
 
   @Test
@@ -82,7 +82,7 @@ final class TablesPageTest {
     table(
         "kubectl",
         "KubectlTable",
-        old -> items("KubectlTable.ENTRIES").map(TablesPageTest::kubectlRow));
+        _ -> items("KubectlTable.ENTRIES").map(TablesPageTest::kubectlRow));
   }
 
   @Test
@@ -90,7 +90,7 @@ final class TablesPageTest {
     table(
         "shell",
         "Builtins",
-        old ->
+        _ ->
             Stream.of(
                 row("built into the shell", names("Builtins.OF_THE_SHELL")),
                 row("shells and tests", names("Builtins.PROGRAMS")),

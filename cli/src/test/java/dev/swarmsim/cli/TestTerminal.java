@@ -34,7 +34,7 @@ public final class TestTerminal {
   private BooleanSupplier interrupted = () -> false;
   private String command = "swarmsim";
   private byte[] typed = {};
-  private Predicate<String> interruptingError = printed -> false;
+  private Predicate<String> interruptingError = _ -> false;
 
   /** Returns a terminal that keeps no failing runs, unless a test names a directory. */
   public TestTerminal(Simulator simulator) {
@@ -113,7 +113,7 @@ public final class TestTerminal {
 
     /** Returns the last line of the output. */
     public String lastLine() {
-      return out.lines().reduce("", (earlier, later) -> later);
+      return out.lines().reduce("", (_, later) -> later);
     }
   }
 }

@@ -73,7 +73,7 @@ final class Load {
       var _ =
           leader
               .propose(command)
-              .whenComplete((result, error) -> {
+              .whenComplete((_, error) -> {
                 if (error != null) {
                   failure = error;
                 }

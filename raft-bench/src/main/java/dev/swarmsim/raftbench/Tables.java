@@ -26,14 +26,14 @@ final class Tables {
   void add(String title, String subject, WarmUp warmUp, List<GroupTrial.Measurement> rounds) {
     Row row =
         loads
-            .computeIfAbsent(title, key -> new LinkedHashMap<>())
-            .computeIfAbsent(subject, key -> new Row(new ArrayList<>(), new ArrayList<>()));
+            .computeIfAbsent(title, _ -> new LinkedHashMap<>())
+            .computeIfAbsent(subject, _ -> new Row(new ArrayList<>(), new ArrayList<>()));
     row.rounds().addAll(rounds);
     row.warmUps().add(warmUp);
   }
 
   void addFailover(String subject, double millis) {
-    failovers.computeIfAbsent(subject, key -> new ArrayList<>()).add(millis);
+    failovers.computeIfAbsent(subject, _ -> new ArrayList<>()).add(millis);
   }
 
   /** Prints the tables of the loads, and forgets them. */

@@ -88,7 +88,7 @@ final class MembershipChanges {
       case MembershipChange.Remove(MemberId id) ->
           present
               .member(id)
-              .map(known -> plain(without(present.voters(), id), without(present.learners(), id)));
+              .map(_ -> plain(without(present.voters(), id), without(present.learners(), id)));
     };
   }
 

@@ -26,8 +26,7 @@ final class ElectionBugs {
             "a vote of an older term counts",
             "little-raft 44",
             Profile.lateness(),
-            RuleOverrides.in(member -> new AcceptsOldTerms(Message.VoteReply.class))
-                .withStepsWatched(),
+            RuleOverrides.in(_ -> new AcceptsOldTerms(Message.VoteReply.class)).withStepsWatched(),
             Invariants.STEPS,
             ELECTION_SAFETY,
             LEADER_COMPLETENESS),
@@ -44,21 +43,21 @@ final class ElectionBugs {
             "a member votes for two candidates in one term",
             "paper §5.2; CCF 3810",
             Profile.faults(),
-            RuleOverrides.in(member -> new VotesTwice()),
+            RuleOverrides.in(_ -> new VotesTwice()),
             ELECTION_SAFETY),
         PlantedBug.of(
             "M11",
             "a vote is granted without comparing logs",
             "paper §5.4.1",
             Profile.divergence(),
-            RuleOverrides.in(member -> new VotesForAnyLog()),
+            RuleOverrides.in(_ -> new VotesForAnyLog()),
             LEADER_COMPLETENESS),
         PlantedBug.of(
             "M12a",
             "logs are compared by length first",
             "openraft a48a3282; jgroups-raft b87f5f3",
             Profile.divergence(),
-            RuleOverrides.in(member -> new ComparesLengthFirst()),
+            RuleOverrides.in(_ -> new ComparesLengthFirst()),
             LEADER_COMPLETENESS,
             STATE_MACHINE_SAFETY),
         PlantedBug.of(
@@ -66,7 +65,7 @@ final class ElectionBugs {
             "a log must be ahead in term and in length to get a vote",
             "openraft a48a3282; jgroups-raft b87f5f3",
             Profile.divergence().rounds(80),
-            RuleOverrides.in(member -> new ComparesBoth()),
+            RuleOverrides.in(_ -> new ComparesBoth()),
             LIVENESS),
         PlantedBug.of(
             "M17",
@@ -81,7 +80,7 @@ final class ElectionBugs {
             "every vote request resets the election timer",
             "Students' Guide to Raft; paper §5.2",
             Profile.oddClocks(),
-            RuleOverrides.in(member -> new ResetsTimerOnEveryRequest()),
+            RuleOverrides.in(_ -> new ResetsTimerOnEveryRequest()),
             LIVENESS),
         PlantedBug.of(
             "M19",
@@ -95,7 +94,7 @@ final class ElectionBugs {
             "a leader without a quorum does not step down",
             "KAFKA-15489, KAFKA-13621; etcd check-quorum",
             Profile.recovery().checkQuorum(true),
-            RuleOverrides.in(member -> new NeverStepsDown()),
+            RuleOverrides.in(_ -> new NeverStepsDown()),
             LIVENESS),
         PlantedBug.of(
             "M24",
@@ -116,7 +115,7 @@ final class ElectionBugs {
             "vote requests from a removed member disrupt the leader",
             "dissertation §4.2.3; hashicorp 99125f5; etcd 8499",
             Profile.churn().preVote(false),
-            RuleOverrides.in(member -> new IgnoresLeaderContact()),
+            RuleOverrides.in(_ -> new IgnoresLeaderContact()),
             STABILITY,
             LIVENESS),
         PlantedBug.of(
@@ -124,7 +123,7 @@ final class ElectionBugs {
             "a quorum is (N+1)/2 in integers",
             "course notes",
             Profile.faults().voters(2, 4).quorumRule(QuorumRule.HALF),
-            RuleOverrides.in(member -> new SafetyRules()),
+            RuleOverrides.in(_ -> new SafetyRules()),
             Invariants.QUORUM_HOLDS,
             ELECTION_SAFETY,
             LEADER_COMPLETENESS),
@@ -140,7 +139,7 @@ final class ElectionBugs {
             "a transfer target starts its election before it has the whole log",
             "etcd transfer tests; hashicorp 581; Ratis 1817",
             Profile.recovery().named("slow transfer").checkQuorum(true).takesOver(),
-            RuleOverrides.in(member -> new TransfersTooEarly()),
+            RuleOverrides.in(_ -> new TransfersTooEarly()),
             STABILITY,
             LIVENESS),
         PlantedBug.of(
@@ -148,7 +147,7 @@ final class ElectionBugs {
             "a lease lasts longer than the voters withhold their votes",
             "etcd 6005; tikv 964; nebula 2723; yugabyte 16",
             Profile.lease(),
-            RuleOverrides.in(member -> new LongLease()).withStepsWatched(),
+            RuleOverrides.in(_ -> new LongLease()).withStepsWatched(),
             Invariants.STEPS,
             LINEARIZABILITY),
         PlantedBug.of(
@@ -156,7 +155,7 @@ final class ElectionBugs {
             "a voter does not wait for the end of the lease it granted",
             "SOFAJRaft 26; dissertation §6.4.1",
             Profile.lease(),
-            RuleOverrides.in(member -> new IgnoresLeaderContact()).withStepsWatched(),
+            RuleOverrides.in(_ -> new IgnoresLeaderContact()).withStepsWatched(),
             Invariants.STEPS,
             LINEARIZABILITY),
         PlantedBug.of(

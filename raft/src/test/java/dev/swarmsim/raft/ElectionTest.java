@@ -91,7 +91,7 @@ class ElectionTest {
     var voter = group.start(1, disk(3, 3, 1, 3));
     voter.step(new Input.Woken());
     long before = voter.node().deadlineNanos();
-    group.lose(envelope -> true);
+    group.lose(_ -> true);
 
     voter.receive(2, new VoteRequest(4, at(1, 1), false));
 

@@ -30,7 +30,7 @@ final class Harness {
   private final Deque<Envelope> network = new ArrayDeque<>();
   private final List<Envelope> sent = new ArrayList<>();
   private final List<String> forbidden = new ArrayList<>();
-  private Predicate<Envelope> lost = envelope -> false;
+  private Predicate<Envelope> lost = _ -> false;
   private long nowNanos = TimeUnit.HOURS.toNanos(1);
 
   Harness(RaftConfig config) {
@@ -160,7 +160,7 @@ final class Harness {
   }
 
   void heal() {
-    lose(envelope -> false);
+    lose(_ -> false);
   }
 
   /** Delivers messages until none is in flight. */

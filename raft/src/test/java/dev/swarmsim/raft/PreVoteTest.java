@@ -110,7 +110,7 @@ class PreVoteTest {
   void simultaneousCandidatesElectALeaderInALaterRound() {
     var trio = Harness.group(3, PRE_VOTE).campaign(1);
     trio.cutOff(1);
-    trio.lose(envelope -> true);
+    trio.lose(_ -> true);
     trio.campaign(2).campaign(3);
     trio.cutOff(1);
 

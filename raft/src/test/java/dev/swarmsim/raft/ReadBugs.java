@@ -24,15 +24,14 @@ final class ReadBugs {
             "a read is confirmed by the heartbeat round before it",
             "etcd/raft read_only.go, maybeAdvance",
             Profile.stalledReads(),
-            RuleOverrides.in(member -> new AcceptsPreviousRound()),
+            RuleOverrides.in(_ -> new AcceptsPreviousRound()),
             LINEARIZABILITY),
         PlantedBug.of(
             "M53c",
             "a heartbeat reply from an older term confirms a read",
             "paper §5.1",
             Profile.lateReads(),
-            RuleOverrides.in(
-                member -> new ElectionBugs.AcceptsOldTerms(Message.HeartbeatReply.class)),
+            RuleOverrides.in(_ -> new ElectionBugs.AcceptsOldTerms(Message.HeartbeatReply.class)),
             LINEARIZABILITY),
         PlantedBug.of(
             "M53d",
@@ -67,14 +66,14 @@ final class ReadBugs {
             "a leader keeps its lease during a transfer",
             "dissertation §6.4.1",
             Profile.leaseTransfers(),
-            RuleOverrides.in(member -> new KeepsLease()),
+            RuleOverrides.in(_ -> new KeepsLease()),
             LINEARIZABILITY),
         PlantedBug.of(
             "M55c",
             "a lease resumes when a transfer times out",
             "dissertation §3.10, §6.4.1",
             Profile.leaseTransfers(),
-            RuleOverrides.in(member -> new ResumesLease()),
+            RuleOverrides.in(_ -> new ResumesLease()),
             LINEARIZABILITY),
         PlantedBug.of(
             "M56",

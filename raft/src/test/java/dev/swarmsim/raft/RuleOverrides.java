@@ -16,14 +16,14 @@ record RuleOverrides(
     Function<SimMember, SafetyRules> safetyRules) {
   /** No planted bug. */
   static final RuleOverrides NONE =
-      new RuleOverrides(false, true, HostRules::new, member -> new SafetyRules());
+      new RuleOverrides(false, true, HostRules::new, _ -> new SafetyRules());
 
   static RuleOverrides in(Function<SimMember, SafetyRules> safetyRules) {
     return new RuleOverrides(true, false, HostRules::new, safetyRules);
   }
 
   static RuleOverrides inHost(Supplier<HostRules> hostRules) {
-    return new RuleOverrides(true, false, hostRules, member -> new SafetyRules());
+    return new RuleOverrides(true, false, hostRules, _ -> new SafetyRules());
   }
 
   /** For bugs whose consequences random faults rarely reach. */

@@ -235,7 +235,7 @@ class ScriptedBugTest {
     }
     group.pass(60);
     int leader = (int) group.leader().orElseThrow().id().value();
-    group.lose(envelope -> true);
+    group.lose(_ -> true);
     group.pass(7);
     return group.host(leader).step(new Input.Read(9)).stream()
         .anyMatch(effect -> effect instanceof Effect.ReadReady);

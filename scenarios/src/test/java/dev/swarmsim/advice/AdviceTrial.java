@@ -228,6 +228,6 @@ final class AdviceTrial {
     var _ = Survey.of(same);
     int violations = same.violations;
     MildRepair.apply(same);
-    return Optional.of(Survey.of(same)).filter(any -> same.violations == violations);
+    return Optional.of(Survey.of(same)).filter(_ -> same.violations == violations);
   }
 }

@@ -55,7 +55,7 @@ final class BrokenCluster {
 
   private final Damage damage;
   private final SplittableRandom random;
-  private final StatusLog log = new StatusLog((nanos, line) -> logged(line.text()));
+  private final StatusLog log = new StatusLog((_, line) -> logged(line.text()));
   private boolean logHasQuorum = true;
   private boolean logIsBlocked;
 
@@ -159,7 +159,7 @@ final class BrokenCluster {
   private void loseMachines() {
     if (random.nextInt(5) < 3) {
       List<String> managers = stage.names().stream().filter(stage.view()::holdsMember).toList();
-      List<String> lost = managers.stream().filter(any -> random.nextInt(5) < 3).toList();
+      List<String> lost = managers.stream().filter(_ -> random.nextInt(5) < 3).toList();
       transcript.add("crash " + lost);
       stage.crash(lost);
     }

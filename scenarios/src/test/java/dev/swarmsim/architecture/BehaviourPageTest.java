@@ -25,9 +25,7 @@ class BehaviourPageTest {
     for (Path source : SourceTree.javaSources()) {
       if (source.toString().contains("/src/test/")) {
         String name = source.getFileName().toString().replace(".java", "");
-        sources
-            .computeIfAbsent(name, unseen -> new StringBuilder())
-            .append(Files.readString(source));
+        sources.computeIfAbsent(name, _ -> new StringBuilder()).append(Files.readString(source));
       }
     }
 

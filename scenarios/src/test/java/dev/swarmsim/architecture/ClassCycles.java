@@ -18,7 +18,7 @@ final class ClassCycles {
   static List<String> largest(JavaClasses classes, String packageName) {
     var uses = new TreeMap<String, Set<String>>();
     for (JavaClass one : classes.getPackage(packageName).getClassesInPackageTree()) {
-      Set<String> targets = uses.computeIfAbsent(topLevel(one), name -> new TreeSet<>());
+      Set<String> targets = uses.computeIfAbsent(topLevel(one), _ -> new TreeSet<>());
       one.getDirectDependenciesFromSelf()
           .forEach(use -> targets.add(topLevel(use.getTargetClass())));
     }

@@ -41,7 +41,7 @@ class SchemaTest {
   private static final Pattern BLOCK = Pattern.compile("(?s)```yaml\n(.*?)```");
   private static final ScenarioReader READER =
       ScenarioReader.of(
-          new Dialect(List.of(), line -> Optional.empty()),
+          new Dialect(List.of(), _ -> Optional.empty()),
           OrchestratorProfile.SWARM,
           OrchestratorProfile.KUBERNETES);
   private static final String UNKNOWN = "zzzzzzzz";

@@ -121,8 +121,7 @@ final class KeyValueCluster implements SimCluster, ClusterView, GroupLinks {
 
   @Override
   public Optional<RaftNode> member(String node) {
-    return Optional.ofNullable(stepped.get(node))
-        .filter(raft -> nodes.get(node).server().isPresent());
+    return Optional.ofNullable(stepped.get(node)).filter(_ -> nodes.get(node).server().isPresent());
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class KeyValuePlugin implements OrchestratorPlugin {
   @Override
   public Optional<String> validate(String line) {
     return Optional.of("the commands are get KEY and put KEY VALUE")
-        .filter(error -> !line.matches("get \\S+|put \\S+ .+"));
+        .filter(_ -> !line.matches("get \\S+|put \\S+ .+"));
   }
 
   @Override

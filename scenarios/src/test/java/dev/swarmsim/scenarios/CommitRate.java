@@ -54,7 +54,7 @@ final class CommitRate {
       dueNanos += (long) (random.nextExponential() * 1e9 / perSecond);
       LockSupport.parkNanos(dueNanos - System.nanoTime());
       long sentNanos = System.nanoTime();
-      latencies.add(leader.propose(COMMAND).thenApply(result -> System.nanoTime() - sentNanos));
+      latencies.add(leader.propose(COMMAND).thenApply(_ -> System.nanoTime() - sentNanos));
     }
     return latencies.stream().map(CompletableFuture::join).sorted().toList().get(perSecond / 2)
         / 1000;
@@ -70,7 +70,7 @@ final class CommitRate {
       var _ =
           leader
               .propose(COMMAND)
-              .whenComplete((result, failure) -> {
+              .whenComplete((_, failure) -> {
                 committed.add(failure == null ? 1 : 0);
                 permits.release();
               });

@@ -291,7 +291,7 @@ class KeptValuesTest {
       var recorder = new DiagramRecorder(0);
       recorder.listen(
           List.of("service"),
-          (micros, kind, key, value) -> {
+          (_, _, _, value) -> {
             if (value instanceof Map<?, ?> service) {
               workloads.add((String) service.get("name"));
             }

@@ -41,7 +41,7 @@ public final class SessionSummary implements Function<String, List<String>> {
       SessionFile past = JournalReader.read(Path.of(journal));
       var reader =
           ScenarioReader.of(
-              new Dialect(Checks.names(), line -> Optional.empty()),
+              new Dialect(Checks.names(), _ -> Optional.empty()),
               OrchestratorProfile.SWARM,
               OrchestratorProfile.KUBERNETES);
       ScenarioSpec scenario = reader.read("session", past.header().scenario());

@@ -210,7 +210,7 @@ public final class EngineServer implements AutoCloseable {
   /** Closes all listeners and their connections. */
   @Override
   public void close() {
-    world.watch(stage -> {});
+    world.watch(_ -> {});
     engines.values().forEach(EngineListeners::close);
     apiServers.values().forEach(EngineListeners::close);
     server.close();

@@ -150,7 +150,7 @@ class ClientConventionsApiTest {
 
   private static Map<Object, Object> nulls(Object object) {
     var fields = new LinkedHashMap<Object, Object>((Map<?, ?>) object);
-    fields.replaceAll((name, value) -> null);
+    fields.replaceAll((_, _) -> null);
     return fields;
   }
 

@@ -165,7 +165,7 @@ class ImagesApiTest {
       swarm.type("m1", "pull alpine");
       var saved =
           Tar.read(send(swarm, "GET", "/images/alpine/get", new byte[0]), ArchiveBudget.IMAGES);
-      saved.replaceAll((path, content) ->
+      saved.replaceAll((_, content) ->
           FileContent.isText(content) ? content : Tar.write(new TreeMap<>(Map.of("/other", ""))));
       assertContains(
           "invalid diffID for layer 0", send(swarm, "POST", "/images/load", archive(saved)));

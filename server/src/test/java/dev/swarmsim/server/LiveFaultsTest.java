@@ -45,11 +45,11 @@ class LiveFaultsTest {
       var failed =
           swarm
               .world()
-              .enter(stage -> {
+              .enter(_ -> {
                 throw new StackOverflowError();
               });
 
-      assertTrue(failed.handle((result, error) -> error).join() instanceof StackOverflowError);
+      assertTrue(failed.handle((_, error) -> error).join() instanceof StackOverflowError);
       assertNull(swarm.world().failure());
       assertEquals(200, swarm.get("m1", "/info").statusCode());
     }
@@ -62,14 +62,14 @@ class LiveFaultsTest {
       var looked = new CompletableFuture<Void>();
       swarm
           .world()
-          .watch(stage -> {
+          .watch(_ -> {
             looked.complete(null);
             throw fault;
           });
       looked.join();
 
       var failure =
-          assertThrows(ExecutionException.class, () -> swarm.world().enter(stage -> "here").get());
+          assertThrows(ExecutionException.class, () -> swarm.world().enter(_ -> "here").get());
 
       assertEquals(fault, failure.getCause());
       assertTrue(swarm.get("m1", "/info").body().contains("an onlooker fell"));

@@ -49,7 +49,7 @@ final class RecordedShapes {
   private void add(String[] words) {
     String call = words[0] + " " + words[1] + " " + words[2];
     shapes
-        .computeIfAbsent(call, none -> new TreeMap<>())
+        .computeIfAbsent(call, _ -> new TreeMap<>())
         .put(
             words[PATH],
             new Seen(words[PRESENCE].equals("always"), List.of(words[TYPES].split("\\|", -1))));

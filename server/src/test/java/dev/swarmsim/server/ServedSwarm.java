@@ -149,7 +149,7 @@ final class ServedSwarm implements AutoCloseable {
 
   static ScenarioReader reader() {
     return ScenarioReader.of(
-        new Dialect(Checks.names(), line -> Optional.empty()),
+        new Dialect(Checks.names(), _ -> Optional.empty()),
         OrchestratorProfile.SWARM,
         OrchestratorProfile.KUBERNETES);
   }

@@ -248,7 +248,7 @@ class SessionTest {
           };
       // The end itself is one of several requests that wait.
       world
-          .enter(stage -> {
+          .enter(_ -> {
             askElsewhere(world, ending, end);
             return null;
           })

@@ -116,7 +116,7 @@ final class Baseline {
       List<String> all = values.stream().map(run -> run.getOrDefault(place, "")).toList();
       if (all.stream().filter(value -> value.length() >= MIN_COPIED_LENGTH).distinct().count()
           == runs.size()) {
-        equal.computeIfAbsent(all, first -> new ArrayList<>()).add(place);
+        equal.computeIfAbsent(all, _ -> new ArrayList<>()).add(place);
       }
     }
     for (List<Place> places : equal.values()) {

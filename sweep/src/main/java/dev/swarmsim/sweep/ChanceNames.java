@@ -88,7 +88,7 @@ final class ChanceNames {
     for (ObservedObject object : objects) {
       Map<String, String> fields =
           generated.isEmpty() ? object.fields() : starred(object, generated);
-      groups.computeIfAbsent(of(object.name()), first -> new ArrayList<>()).add(fields);
+      groups.computeIfAbsent(of(object.name()), _ -> new ArrayList<>()).add(fields);
     }
     return groups;
   }

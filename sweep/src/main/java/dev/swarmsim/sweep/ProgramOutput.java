@@ -36,7 +36,7 @@ final class ProgramOutput {
 
   /** Replaces the secrets that the cluster has received, and the passwords among the variables. */
   synchronized void hide(Replacements received, Map<String, String> variables) {
-    var own = new RecordingSecrets(value -> false);
+    var own = new RecordingSecrets(_ -> false);
     variables.forEach((name, value) -> own.text(Json.compact(Map.of(name, value))));
     tail.replace(0, tail.length(), own.forProse().in(received.in(text())));
   }

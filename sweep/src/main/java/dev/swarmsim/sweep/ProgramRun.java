@@ -118,7 +118,7 @@ final class ProgramRun {
       }
     }
     if (deviations.isEmpty() && setup.baseline().isEmpty()) {
-      doubt = cluster.ask(stage -> expectations.untested());
+      doubt = cluster.ask(_ -> expectations.untested());
     }
     cluster.live().violations().first().stream()
         .findFirst()
@@ -131,7 +131,7 @@ final class ProgramRun {
     return new RunOutcome(
         setup.baseline().isEmpty() ? rests : List.of(),
         deviations,
-        traffic.hasFired() || cluster.ask(stage -> traffic.isBehind()),
+        traffic.hasFired() || cluster.ask(_ -> traffic.isBehind()),
         doubt,
         waiting.wasSlow(),
         supervisor.isDone(),
@@ -143,7 +143,7 @@ final class ProgramRun {
 
   private List<String> obstacles() {
     var clauses = new ArrayList<String>();
-    List<String> forbidden = cluster.ask(stage -> traffic.forbidden());
+    List<String> forbidden = cluster.ask(_ -> traffic.forbidden());
     if (!forbidden.isEmpty()) {
       clauses.add("it was forbidden to " + Prose.list(forbidden));
     }
@@ -164,7 +164,7 @@ final class ProgramRun {
       } while (waiting.hasWork(clusterState()));
     }
     long endNanos = cluster.ask(WorldStage::nowNanos) + toNanos - fromNanos;
-    cluster.run(stage -> traffic.beginPhase(fromNanos));
+    cluster.run(_ -> traffic.beginPhase(fromNanos));
     supervisor.expect(routine());
     if (fromNanos > 0) {
       runSteps(fromNanos);
@@ -184,7 +184,7 @@ final class ProgramRun {
             .isPresent();
     if (restarts && deviations.isEmpty()) {
       supervisor.close();
-      cluster.run(stage -> traffic.restartAtRest());
+      cluster.run(_ -> traffic.restartAtRest());
       supervisor.restart("killed at rest");
       rested = awaitRest(endNanos);
     }
@@ -234,14 +234,14 @@ final class ProgramRun {
     // A real command takes time to start, in which the cluster establishes a new definition.
     skip(Waiting.TICK_NANOS);
     cluster.startStep(index);
-    StepSequence sequence = cluster.ask(stage -> cluster.live().playedSteps());
-    while (!cluster.ask(stage -> sequence.ended())
+    StepSequence sequence = cluster.ask(_ -> cluster.live().playedSteps());
+    while (!cluster.ask(_ -> sequence.ended())
         && deviations.isEmpty()
         && waiting.awaitsStep(clusterState())) {
       tick();
     }
     Optional<String> error =
-        cluster.ask(stage -> sequence.ended() ? sequence.error() : Optional.of("it does not end"));
+        cluster.ask(_ -> sequence.ended() ? sequence.error() : Optional.of("it does not end"));
     if (error.isPresent() && deviations.isEmpty()) {
       if (cluster.ask(traffic::isInOutage)) {
         doubt =
@@ -258,7 +258,7 @@ final class ProgramRun {
   }
 
   private void testExpectations(long untilNanos) {
-    for (CheckResult broken : cluster.ask(stage -> expectations.failuresAt(untilNanos))) {
+    for (CheckResult broken : cluster.ask(_ -> expectations.failuresAt(untilNanos))) {
       deviations.add(
           new Deviation(
               Deviation.Kind.EXPECTATION,
@@ -291,7 +291,7 @@ final class ProgramRun {
       report(timeout.get(), before);
     }
     if (state.watchBehind() && isTimeToRelease()) {
-      cluster.run(stage -> traffic.release());
+      cluster.run(_ -> traffic.release());
       waiting.faultFired(System.nanoTime());
     }
     if (traffic.hasFired() && !fired) {
@@ -305,7 +305,7 @@ final class ProgramRun {
 
   private Rest read() {
     boolean ended = supervisor.isDone();
-    return cluster.ask(stage -> traffic.rest(now, ended));
+    return cluster.ask(_ -> traffic.rest(now, ended));
   }
 
   private Waiting.ClusterState clusterState() {
@@ -401,7 +401,7 @@ final class ProgramRun {
             manyWrites,
             () ->
                 !lastPhase
-                    && cluster.ask(stage -> traffic.due().isPresent())
+                    && cluster.ask(_ -> traffic.due().isPresent())
                     && !isUnfinished()
                     && differences().isEmpty());
   }
@@ -413,7 +413,7 @@ final class ProgramRun {
       return false;
     }
     boolean watchesAsUsual =
-        !cluster.ask(stage -> traffic.isBehind()) && now.routine().containsAll(routine());
+        !cluster.ask(_ -> traffic.isBehind()) && now.routine().containsAll(routine());
     return waiting.isQuietInTrial(this::isUnfinished, watchesAsUsual, lastPhase);
   }
 

@@ -55,7 +55,7 @@ final class RequestLog {
     }
     ApiCall call = write.call();
     var content = new Content(call, Objects.hash(http.body(), http.query()));
-    Set<Content> contents = writtenContents.computeIfAbsent(call.object(), any -> new HashSet<>());
+    Set<Content> contents = writtenContents.computeIfAbsent(call.object(), _ -> new HashSet<>());
     if (instance.isPresent() && isReplaced(call.object(), instance.get())) {
       contents.clear();
       usefulWrites.put(call, writes.size() + 1);

@@ -53,7 +53,7 @@ final class RestExpectations {
     }
     var results = new ArrayList<>(ledger.results());
     for (Claim claim : awaited.stream().filter(one -> one.fromNanos() <= nanos).toList()) {
-      CheckResult now = new ClaimWatch(cluster, claim, result -> {}).end();
+      CheckResult now = new ClaimWatch(cluster, claim, _ -> {}).end();
       if (now.outcome() == CheckResult.Outcome.HELD || claim.deadlineNanos() <= nanos) {
         awaited.remove(claim);
         results.add(now);

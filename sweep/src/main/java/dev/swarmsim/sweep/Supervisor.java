@@ -124,7 +124,7 @@ final class Supervisor implements AutoCloseable {
           "it ended without a request; it must take its server from KUBECONFIG or DOCKER_HOST");
     } else if (code == 0 && mode != Mode.CONTROLLER) {
       done = true;
-    } else if (!traffic.hasFired() && !cluster.ask(stage -> traffic.isBehind())) {
+    } else if (!traffic.hasFired() && !cluster.ask(_ -> traffic.isBehind())) {
       return stuck("ends with exit code " + code, "");
     } else if (starts == MAX_STARTS) {
       return stuck(

@@ -198,7 +198,7 @@ final class SweptCluster implements AutoCloseable {
 
   /** Lets the lease of a stopped program expire early. Returns whether it has a holder. */
   boolean expire(ObjectName lease) {
-    Optional<HttpRequest> expiry = ask(stage -> observer.expiryOf(lease));
+    Optional<HttpRequest> expiry = ask(_ -> observer.expiryOf(lease));
     // If this write fails, the program waits for the whole duration.
     expiry.ifPresent(
         request -> live().enterAsync(stage -> manager(stage, false).handle(request)).join());

@@ -33,7 +33,7 @@ class BaselineTest {
   @Test
   void missingLeftOverAndDifferentObjectsAreNamed() {
     Baseline baseline =
-        learn(random -> List.of(rest(object("job/a", Map.of("n", 1)), object("job/b", Map.of()))));
+        learn(_ -> List.of(rest(object("job/a", Map.of("n", 1)), object("job/b", Map.of()))));
     assertEquals(
         List.of("job/b is missing", "job/c is left over", "job/a:n is \"2\" instead of \"1\""),
         differences(baseline, rest(object("job/a", Map.of("n", 2)), object("job/c", Map.of()))));

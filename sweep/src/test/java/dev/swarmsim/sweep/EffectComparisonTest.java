@@ -18,7 +18,7 @@ class EffectComparisonTest {
   private static final ObjectName WEB = new ObjectName("service", "web");
   private static final ObjectName DISK = new ObjectName("volume", "db");
   private static final ObjectName JOB = new ObjectName("job", "migrate");
-  private static final Rest UNTOUCHED = rest(log -> {});
+  private static final Rest UNTOUCHED = rest(_ -> {});
 
   private static Rest rest(Consumer<EffectLog> history) {
     var log = new EffectLog();

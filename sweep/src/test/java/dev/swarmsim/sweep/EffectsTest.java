@@ -36,14 +36,14 @@ class EffectsTest {
     try (var stepped = new SteppedCluster(directory, commands, FILES)) {
       SweptCluster cluster = stepped.cluster();
       stepped.play(prepared);
-      cluster.run(stage ->
+      cluster.run(_ ->
           new ProgramTraffic(cluster, Optional.empty(), call -> call, new IgnorePatterns(List.of()))
               .beginPhase(0));
       stepped.play(commands.size() - prepared);
 
       var lines = new ArrayList<String>();
       cluster
-          .ask(stage -> cluster.observer().effects().counts())
+          .ask(_ -> cluster.observer().effects().counts())
           .forEach((effect, count) ->
               lines.add(count.total() + " " + effect.type() + " " + effect.object()));
       return lines;
@@ -200,9 +200,9 @@ class EffectsTest {
     try (var stepped = new SteppedCluster(directory, commands, FILES)) {
       SweptCluster cluster = stepped.cluster();
       stepped.play(1);
-      List<ObservedObject> before = cluster.ask(stage -> cluster.observer().objects());
+      List<ObservedObject> before = cluster.ask(_ -> cluster.observer().objects());
       stepped.play(2);
-      var added = new ArrayList<>(cluster.ask(stage -> cluster.observer().objects()));
+      var added = new ArrayList<>(cluster.ask(_ -> cluster.observer().objects()));
       added.removeAll(before);
 
       assertEquals(

@@ -53,7 +53,7 @@ class ProgramTrafficTest {
             cluster, Optional.of(trial), call -> call, new IgnorePatterns(List.of()));
     connection =
         new ProgramConnection(cluster, traffic, new Resumption(Set.of(GET), Set.of(LEASE)));
-    cluster.run(stage -> traffic.beginPhase(0));
+    cluster.run(_ -> traffic.beginPhase(0));
   }
 
   @AfterEach
@@ -95,7 +95,7 @@ class ProgramTrafficTest {
   void onlyAListOfAnyVersionIsStale() throws Exception {
     begin(SweepTrial.atRest(SweepFault.RESTART_STALE, 0));
     stepped.play(1);
-    cluster.run(stage -> traffic.restartAtRest());
+    cluster.run(_ -> traffic.restartAtRest());
 
     assertTrue(get(MAPS).body().contains("\"late\""));
     assertFalse(traffic.hasFired());
@@ -104,7 +104,7 @@ class ProgramTrafficTest {
     assertFalse(stale.contains("\"late\""), stale);
     assertTrue(traffic.hasFired());
 
-    cluster.run(stage -> traffic.release());
+    cluster.run(_ -> traffic.release());
     assertTrue(listAnyVersion().contains("\"late\""));
   }
 
@@ -116,7 +116,7 @@ class ProgramTrafficTest {
 
     assertEquals(200, get(MAPS).status());
     assertEquals(403, send("DELETE", MAPS + "/late", Map.of(), "").status());
-    assertEquals(List.of("delete configmap/late"), cluster.ask(stage -> traffic.forbidden()));
+    assertEquals(List.of("delete configmap/late"), cluster.ask(_ -> traffic.forbidden()));
     assertThrows(SweepException.class, () -> cluster.actAs("default/missing"));
   }
 
@@ -127,7 +127,7 @@ class ProgramTrafficTest {
   }
 
   private int triedRequests(boolean ended) {
-    return cluster.ask(stage -> traffic.rest(Rest.EMPTY, ended)).requests().size();
+    return cluster.ask(_ -> traffic.rest(Rest.EMPTY, ended)).requests().size();
   }
 
   @Test
@@ -174,7 +174,7 @@ class ProgramTrafficTest {
         """;
     assertEquals(200, apply("/api/v1/nodes/w1/status", node));
 
-    String objects = cluster.ask(stage -> cluster.observer().objects()).toString();
+    String objects = cluster.ask(_ -> cluster.observer().objects()).toString();
     assertTrue(objects.contains("Inspected"), objects);
     assertFalse(objects.contains("KubeletReady"), objects);
   }

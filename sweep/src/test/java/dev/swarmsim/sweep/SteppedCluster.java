@@ -60,9 +60,9 @@ final class SteppedCluster implements AutoCloseable {
     for (int i = 0; i < count; i++) {
       cluster.startStep(played++);
       cluster.live().skip(TimeUnit.SECONDS.toNanos(45)).join();
-      assertTrue(cluster.<Boolean>ask(stage -> cluster.live().playedSteps().ended()));
-      assertEquals(Optional.empty(), cluster.ask(stage -> cluster.live().playedSteps().error()));
-      cluster.run(stage -> cluster.observer().effects());
+      assertTrue(cluster.<Boolean>ask(_ -> cluster.live().playedSteps().ended()));
+      assertEquals(Optional.empty(), cluster.ask(_ -> cluster.live().playedSteps().error()));
+      cluster.run(_ -> cluster.observer().effects());
     }
   }
 

@@ -39,7 +39,7 @@ class TriedWritesTest {
     traffic =
         new ProgramTraffic(cluster, Optional.empty(), call -> call, new IgnorePatterns(List.of()));
     connection = new ProgramConnection(cluster, traffic, new Resumption(Set.of(), Set.of()));
-    cluster.run(stage -> traffic.beginPhase(0));
+    cluster.run(_ -> traffic.beginPhase(0));
   }
 
   @AfterEach
@@ -60,7 +60,7 @@ class TriedWritesTest {
   }
 
   private long tried(String verb) {
-    return stepped.cluster().ask(stage -> traffic.rest(Rest.EMPTY, false)).requests().stream()
+    return stepped.cluster().ask(_ -> traffic.rest(Rest.EMPTY, false)).requests().stream()
         .filter(request -> request.call().verb().equals(verb))
         .count();
   }

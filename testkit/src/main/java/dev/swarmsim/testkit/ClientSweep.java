@@ -175,7 +175,7 @@ public final class ClientSweep {
                   scenario,
                   (address, output) -> new ClientThread(client, new Target(address), output),
                   settings)
-              .run((ran, planned, failed) -> {});
+              .run((_, _, _) -> {});
       if (!result.holds()) {
         throw new AssertionError(
             String.join("\n", result.text(name -> ".trial(" + Json.compact(name) + ")")));

@@ -38,7 +38,7 @@ final class FaultPlayer {
     for (FaultSchedule.Fault fault : schedule.faults()) {
       test.runFor(fault.pause());
       ScheduledStep scheduled =
-          steps.schedule(fault.step(steps.nextId(), stage.nowNanos()), problem -> {});
+          steps.schedule(fault.step(steps.nextId(), stage.nowNanos()), _ -> {});
       test.runFor(fault.length());
       awaitStops(() -> false);
       scheduled.skipReason().ifPresent(this::warnOfSkip);

@@ -48,7 +48,7 @@ final class ScheduledStep {
         new StepRunner(
             new StepContext(stage.cluster(), stage.explainer(), WatchedClient::new), ledger);
     runner.onInjection(injected -> injection = Optional.of(injected));
-    runner.schedule(List.of(step), (failed, problem) -> problems.accept(problem));
+    runner.schedule(List.of(step), (_, problem) -> problems.accept(problem));
   }
 
   Step step() {

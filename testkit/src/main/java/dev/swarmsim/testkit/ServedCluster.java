@@ -369,7 +369,7 @@ public final class ServedCluster implements AutoCloseable {
   }
 
   private ServedCluster skipUntilDecided(Condition that, ClaimWatch watch, String when) {
-    while (!onStage(stage -> watch.isDecided())) {
+    while (!onStage(_ -> watch.isDecided())) {
       runFor(Duration.ofMillis(250));
     }
     return requireHeld(that, watch, when);
@@ -381,7 +381,7 @@ public final class ServedCluster implements AutoCloseable {
   public ServedCluster await(Duration within, String condition) {
     Condition that = driver.read(condition);
     ClaimWatch watch = onStage(stage -> ClaimWatch.until(stage.cluster(), that));
-    var _ = poll(within, () -> onStage(stage -> watch.isDecided()));
+    var _ = poll(within, () -> onStage(_ -> watch.isDecided()));
     return requireHeld(that, watch, "");
   }
 

@@ -34,7 +34,7 @@ final class ServedExtension implements ParameterResolver, AfterEachCallback {
     }
     return context
         .getStore(NAMESPACE)
-        .getOrComputeIfAbsent(Opened.class, key -> open(annotation(context)), Opened.class)
+        .getOrComputeIfAbsent(Opened.class, _ -> open(annotation(context)), Opened.class)
         .cluster();
   }
 

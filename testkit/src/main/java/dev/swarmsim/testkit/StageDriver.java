@@ -157,7 +157,7 @@ final class StageDriver {
 
   ClaimWatch watch(WorldStage stage, Claim claim) {
     names.watch(claim.that());
-    return new ClaimWatch(stage.cluster(), claim, result -> {});
+    return new ClaimWatch(stage.cluster(), claim, _ -> {});
   }
 
   /**

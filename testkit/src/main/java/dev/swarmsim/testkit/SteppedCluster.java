@@ -207,7 +207,7 @@ final class SteppedCluster {
       }
       scheduled
           .skipReason()
-          .filter(reason -> !step.mayFail())
+          .filter(_ -> !step.mayFail())
           .ifPresent(reason -> missed(step.action(), reason));
     } else if (StepVerdict.expectsOutput(step) || !(step.action() instanceof Action.Command)) {
       finish(index, scheduled);

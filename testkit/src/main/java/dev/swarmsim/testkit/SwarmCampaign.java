@@ -113,7 +113,7 @@ public final class SwarmCampaign {
               (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
               ScenarioRunner.reader(),
               new OrderedExecutor(threads, jobs, deadline),
-              progress -> {})
+              _ -> {})
           .shrink(scenario.but().seed(seed).build());
     }
   }

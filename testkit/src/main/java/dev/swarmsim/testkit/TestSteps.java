@@ -138,7 +138,7 @@ final class TestSteps {
             target ->
                 target.equals(TimelineEntry.CANDIDATE) ? situations.latestCandidate() : target);
     int number = entry.origin().map(TimelineEntry.Origin::number).orElse(0);
-    ScheduledStep scheduled = start(entry.doing(action).step(id, fromNanos), number, problem -> {});
+    ScheduledStep scheduled = start(entry.doing(action).step(id, fromNanos), number, _ -> {});
     if (entry.isCommand()) {
       commands.add(scheduled);
     }

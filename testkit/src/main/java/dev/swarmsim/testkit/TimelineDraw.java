@@ -124,7 +124,7 @@ final class TimelineDraw {
    */
   private List<String> moments() {
     var moments = new ArrayList<>(plan.moments.orElse(MOMENTS));
-    moments.removeIf(moment -> random.nextInt(5) == 0);
+    moments.removeIf(_ -> random.nextInt(5) == 0);
     if (plan.moments.isEmpty() && (plan.commands.isEmpty() || random.nextInt(3) > 0)) {
       moments.remove(Situations.ACKNOWLEDGED);
     }
@@ -194,7 +194,7 @@ final class TimelineDraw {
     for (int i = 0; i < MAX_REDRAWS && lacksProcess(target, step.action()); i++) {
       step = draw.get();
     }
-    return step.doing(ActionTargets.mapped(step.action(), own -> target));
+    return step.doing(ActionTargets.mapped(step.action(), _ -> target));
   }
 
   private static boolean lacksProcess(Target target, Action action) {

@@ -60,7 +60,7 @@ class CustomCheckTest {
 
   @Test
   void checkThatHoldsIsReportedAndLeavesTheTrace() throws ScenarioException {
-    RunResult checked = run(RunOptions.DEFAULT.checkedBy(() -> new OnCommit("idle", commit -> {})));
+    RunResult checked = run(RunOptions.DEFAULT.checkedBy(() -> new OnCommit("idle", _ -> {})));
 
     assertTrue(checked.held());
     assertTrue(checked.checks().stream().anyMatch(check -> check.name().equals("always idle")));
@@ -80,7 +80,7 @@ class CustomCheckTest {
         RunOptions.DEFAULT.checkedBy(() ->
             new OnCommit(
                 "buggy",
-                commit -> {
+                _ -> {
                   throw new IllegalStateException("bug");
                 }));
 

@@ -143,7 +143,7 @@ class FalseClaims extends Claims {
         });
     assertNoCrash(
         () -> swarm.inject(faults),
-        (stage, node) ->
+        (_, node) ->
             wasWhole.getAndSet(false)
                 && node.role().equals("leader")
                 && swarm.holds(

@@ -49,7 +49,7 @@ class PropertyHookTest {
 
   @Property(tries = 3)
   void propertyWhoseFaultsNeverHappenFails(@ForAll long seed) {
-    expected = (message, files) -> assertContains("exhausted", message);
+    expected = (message, _) -> assertContains("exhausted", message);
     var noTarget = new NodeFault.Kill(Target.Group.WORKERS);
 
     SimulatedSwarm.of(1, 0)

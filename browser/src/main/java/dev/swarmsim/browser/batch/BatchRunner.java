@@ -147,9 +147,7 @@ public final class BatchRunner {
     CommandClient client =
         files.isEmpty()
             ? stage.commands().client(program)
-            : stage
-                .cluster()
-                .client(new ScenarioFiles(files, Optional.empty()), (path, text) -> {});
+            : stage.cluster().client(new ScenarioFiles(files, Optional.empty()), (_, _) -> {});
     CommandClient.Running command = client.start(stage.nodeName(node), line);
     if (!stage.await(command.result(), COMMAND_TIMEOUT_NANOS)) {
       command.interrupt().run();

@@ -48,7 +48,7 @@ final class ManualPage {
     this.body =
         HtmlRenderer.builder()
             .extensions(EXTENSIONS)
-            .attributeProviderFactory(context -> this::adapt)
+            .attributeProviderFactory(_ -> this::adapt)
             .build()
             .render(document);
     for (Node block = document.getFirstChild(); block != null; block = block.getNext()) {

@@ -70,7 +70,7 @@ final class WorkerRoutes implements HttpHandler {
       case "GET /link" -> link(request).thenApply(run -> json(run.json()));
       case "GET /input" -> {
         SessionWorld world = branches.select(request);
-        yield world.live().enter(stage -> json(input(world)));
+        yield world.live().enter(_ -> json(input(world)));
       }
       case "POST /exercise" -> {
         ScenarioSpec open = branches.select(request).scenario();

@@ -43,7 +43,7 @@ public final class WorkerSession {
             new SessionHeader(scenario.seed(), 0, 1, false, UNRECORDED, scenarioText),
             scenario,
             RunOptions.DEFAULT,
-            (live, control) -> new SimulationControlApi(live, scenario.cluster(), parser),
+            (live, _) -> new SimulationControlApi(live, scenario.cluster(), parser),
             Journal.NONE,
             true,
             host);

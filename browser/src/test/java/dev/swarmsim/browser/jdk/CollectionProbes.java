@@ -196,7 +196,7 @@ final class CollectionProbes {
         () -> Map.copyOf(map).equals(new HashMap<>(map)),
         () -> Map.of(-1, 1, 2, 2, n, 3).get(-1),
         () -> map.getOrDefault(n, 0),
-        () -> map.computeIfPresent(n, (k, v) -> null),
+        () -> map.computeIfPresent(n, (_, _) -> null),
         () -> map.putIfAbsent(3, n),
         () -> map.replace(4, n),
         map::lastEntry,

@@ -76,8 +76,8 @@ final class FutureProbes {
       case 1 -> source.thenAccept(value -> calls.add(id + "=" + value));
       case 2 -> source.thenRun(() -> calls.add(id + " ran"));
       case 3 -> source.thenCompose(call);
-      case 4 -> source.handle((value, failure) -> function.apply(failure));
-      case 5 -> source.whenComplete((value, failure) -> calls.add("" + function.apply(failure)));
+      case 4 -> source.handle((_, failure) -> function.apply(failure));
+      case 5 -> source.whenComplete((_, failure) -> calls.add("" + function.apply(failure)));
       case 6 -> source.thenApply(function).exceptionally(function::apply);
       case 7 -> source.thenApply(function).exceptionallyCompose(call::apply);
       case 8 -> source.thenCombine(other, (first, second) -> function.apply(first + "+" + second));

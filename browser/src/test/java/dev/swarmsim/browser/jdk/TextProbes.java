@@ -242,7 +242,7 @@ final class TextProbes {
             matcher.find()
                 ? matcher.appendReplacement(built, "x").appendTail(built)
                 : matcher.find(),
-        () -> matcher.replaceAll(match -> template),
+        () -> matcher.replaceAll(_ -> template),
         () -> List.of(pattern.asPredicate().test(text), pattern.asMatchPredicate().test(text)));
 
     var value =

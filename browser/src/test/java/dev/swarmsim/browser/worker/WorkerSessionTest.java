@@ -117,7 +117,7 @@ class WorkerSessionTest {
             if (!play.step().options().isEmpty()) {
               moves.add("guess:0");
             }
-            play.step().task().ifPresent(task -> moves.add("do"));
+            play.step().task().ifPresent(_ -> moves.add("do"));
             moves.add("next");
             play.stage().runFor(0);
             hashes.add(play.stage().traceHash());

@@ -29,7 +29,7 @@ public interface Simulator {
 
   /** Runs a scenario and discards its log. */
   default RunResult run(ScenarioSpec scenario, RunOptions options) {
-    return run(scenario, options, line -> {});
+    return run(scenario, options, _ -> {});
   }
 
   /**

@@ -95,7 +95,7 @@ public final class ExplainCommand extends CliCommand {
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);
-    RunResult result = simulator.run(scenario, options(explainer), line -> {});
+    RunResult result = simulator.run(scenario, options(explainer), _ -> {});
     if (at.isEmpty()) {
       notice.printComparison(result.traceHash(), this::printError);
     }

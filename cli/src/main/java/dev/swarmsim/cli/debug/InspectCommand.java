@@ -98,7 +98,7 @@ public final class InspectCommand extends CliCommand {
   private List<NodeReport> ofRun() throws ScenarioException {
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
 
-    var walk = new RunStepper(scenario, selection.options(), line -> {});
+    var walk = new RunStepper(scenario, selection.options(), _ -> {});
     List<String> selectedNodes = selectedNodes(walk.nodes());
     RerunNotice notice = selection.notice();
     notice.printOrigin(this::printError);

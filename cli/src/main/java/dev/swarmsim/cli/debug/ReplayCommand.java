@@ -90,7 +90,7 @@ public final class ReplayCommand extends CliCommand {
         new ScenarioLoader(simulator.reader(), this::printError).read(recorded.scenario());
     recorded.otherProgram().ifPresent(this::print);
     TraceBuffer events = TraceBuffer.whole();
-    RunResult result = simulator.run(scenario, options(recorded, events), line -> {});
+    RunResult result = simulator.run(scenario, options(recorded, events), _ -> {});
     if (result.traceHash().equals(expectedHash)) {
       same(result, events);
       recorded

@@ -135,7 +135,7 @@ public final class ReportCommand extends CliCommand {
     RunOptions options = frame.map(selection.options()::until).orElseGet(selection::options);
     RunResult result;
     try (ReportFile out = ReportSink.writer(output)) {
-      result = simulator.run(scenario, recorder.on(options), line -> {});
+      result = simulator.run(scenario, recorder.on(options), _ -> {});
       if (frame.isPresent()) {
         return writeFrame(scenario, recorder, out);
       }

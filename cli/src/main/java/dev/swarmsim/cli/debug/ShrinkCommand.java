@@ -83,7 +83,7 @@ public final class ShrinkCommand extends CliCommand {
                           progress.after())));
       Optional<ShrinkResult> shrunk = shrinker.shrink(scenario);
       if (shrunk.isEmpty()) {
-        boolean undecided = RunVerdict.isUndecided(simulator.run(scenario, options, line -> {}));
+        boolean undecided = RunVerdict.isUndecided(simulator.run(scenario, options, _ -> {}));
         print(
             "%s %s with seed %s: there is nothing to shrink"
                 .formatted(
@@ -104,7 +104,7 @@ public final class ShrinkCommand extends CliCommand {
     if (notice.isNeeded()) {
       notice.printOrigin(this::printError);
       notice.printComparison(
-          simulator.run(scenario, options, line -> {}).traceHash(), this::printError);
+          simulator.run(scenario, options, _ -> {}).traceHash(), this::printError);
     }
   }
 

@@ -37,7 +37,7 @@ public final class HelpLayout {
     overview
         .sectionKeys(List.of(EXAMPLES))
         .sectionMap()
-        .put(EXAMPLES, help -> Examples.layOut(program, overview.header()));
+        .put(EXAMPLES, _ -> Examples.layOut(program, overview.header()));
     for (CommandLine command : root.getSubcommands().values()) {
       UsageMessageSpec usage = command.getCommandSpec().usageMessage();
       usage
@@ -46,7 +46,7 @@ public final class HelpLayout {
           .synopsisHeading("%nUsage: ")
           .abbreviateSynopsis(true)
           .sectionMap()
-          .put(EXAMPLES, help -> "\nExamples:\n" + Examples.layOut(program, usage.footer()));
+          .put(EXAMPLES, _ -> "\nExamples:\n" + Examples.layOut(program, usage.footer()));
     }
   }
 }

@@ -94,6 +94,6 @@ final class IntendedCommand {
       return Optional.of("demo");
     }
     return Optional.of("run")
-        .filter(run -> word.matches(".*\\.ya?ml") || BuiltInScenarios.text(word).isPresent());
+        .filter(_ -> word.matches(".*\\.ya?ml") || BuiltInScenarios.text(word).isPresent());
   }
 }

@@ -63,7 +63,7 @@ public record RecordedRun(
       byte[] bytes = FileLimit.ofScenario(file).read(file);
       Optional<LockHeader> header = LockHeader.of(bytes);
       boolean changed = LockHeader.seal(bytes) == Checksum.Seal.BROKEN;
-      return new RecordedRun(file, header, header.flatMap(known -> trace(file)), changed);
+      return new RecordedRun(file, header, header.flatMap(_ -> trace(file)), changed);
     } catch (IOException unreadable) {
       throw new UserErrorException(
           ExitCode.INVALID_SCENARIO, "cannot read \"" + file + "\": " + IoErrorText.of(unreadable));

@@ -37,7 +37,7 @@ public final class ScenarioLoader {
 
   /** Creates an instance that does not warn about changed lock files. */
   public ScenarioLoader(ScenarioReader reader) {
-    this(reader, warning -> {});
+    this(reader, _ -> {});
   }
 
   /**
@@ -91,7 +91,7 @@ public final class ScenarioLoader {
     String stem = String.valueOf(path.getFileName()).replaceFirst("\\.ya?ml$", "");
     String hint =
         Suggestions.nearest(path.toString(), near)
-            .or(() -> BuiltInScenarios.text(stem).map(text -> stem))
+            .or(() -> BuiltInScenarios.text(stem).map(_ -> stem))
             .map(meant -> "\n  did you mean: " + meant)
             .or(() -> SimilarNames.hint(path.toString(), BuiltInScenarios.names()))
             .or(() ->

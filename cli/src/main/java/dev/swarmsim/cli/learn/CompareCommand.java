@@ -136,13 +136,13 @@ public final class CompareCommand extends CliCommand {
     SwarmInput input =
         SwarmInput.ofRun(ScenarioGenerator.concrete(scenario, scenario.seed()), recorder);
     RunOptions options = selection.options().watchedBy(recorder).watchedBy(input);
-    RunResult result = simulator.run(scenario, at.map(options::until).orElse(options), line -> {});
+    RunResult result = simulator.run(scenario, at.map(options::until).orElse(options), _ -> {});
     if (at.isEmpty()) {
       notice.printComparison(result.traceHash(), this::printError);
     }
     result
         .failure()
-        .filter(failure -> !result.held())
+        .filter(_ -> !result.held())
         .ifPresent(failure -> printError("note: the scenario fails on Swarm: " + failure.check()));
     return finish(
         () -> new Twin(input),

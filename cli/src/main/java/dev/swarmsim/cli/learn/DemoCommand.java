@@ -69,7 +69,7 @@ public final class DemoCommand extends CliCommand {
         new Sitting(inputs ->
             new LessonPlay(
                     lesson,
-                    simulator.stage(lesson.scenario(), usedSeed, line -> {}),
+                    simulator.stage(lesson.scenario(), usedSeed, _ -> {}),
                     usedSeed,
                     cache,
                     inputs)

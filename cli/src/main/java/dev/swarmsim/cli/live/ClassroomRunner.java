@@ -103,7 +103,7 @@ final class ClassroomRunner {
     String title =
         "No lesson (managers: %d, workers: %d)"
             .formatted(cluster.managers().count(), cluster.workers().count());
-    starts.add(new StartingPoint("swarm", title, header, session.scenario(), world -> {}));
+    starts.add(new StartingPoint("swarm", title, header, session.scenario(), _ -> {}));
     for (Lesson lesson : LessonLibrary.scripts(reader)) {
       if (chosen.filter(own -> own.name().equals(lesson.name())).isEmpty()) {
         ScenarioSpec scenario = lesson.scenario();

@@ -97,7 +97,7 @@ public final class FaultCommand extends CliCommand {
             OptionSpec.builder("--" + key)
                 .type(String.class)
                 .paramLabel("VALUE")
-                .preprocessor((rest, spec, option, info) -> joinValue(rest))
+                .preprocessor((rest, _, _, _) -> joinValue(rest))
                 .description(lines.toArray(String[]::new))
                 .build()));
     keys.values().forEach(command::addOption);

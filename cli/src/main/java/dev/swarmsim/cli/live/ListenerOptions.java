@@ -115,7 +115,7 @@ final class ListenerOptions {
           "--host %s lets other machines join the class; add --expose to allow this"
               .formatted(host));
     }
-    return plan(command, warning -> {});
+    return plan(command, _ -> {});
   }
 
   private InetAddress address() {

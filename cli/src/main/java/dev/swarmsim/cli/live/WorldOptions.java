@@ -208,7 +208,7 @@ final class WorldOptions {
     OrchestratorProfile chosen =
         orchestrator
             .or(() ->
-                Optional.of("kubernetes").filter(name -> controlPlanes.isPresent() || staticPods))
+                Optional.of("kubernetes").filter(_ -> controlPlanes.isPresent() || staticPods))
             .map(name ->
                 Orchestrators.named(name)
                     .orElseThrow(() ->

@@ -179,7 +179,7 @@ abstract class AdviceCommand extends CliCommand {
     }
     ScenarioSpec scenario =
         new ScenarioLoader(simulator.reader(), this::printError).readOfAnySize(file);
-    saveRun.ifPresent(any -> ScenarioLoader.requireRecordable(scenario));
+    saveRun.ifPresent(_ -> ScenarioLoader.requireRecordable(scenario));
     scenario.orchestrator().require(needs().orElseThrow(), parsed.name());
     List<String> ofFile = Advisors.of(scenario.orchestrator()).notes(scenario);
     notes.addAll(ofFile);
@@ -322,7 +322,7 @@ abstract class AdviceCommand extends CliCommand {
         .put("command", parsed.name())
         .put("verdict", advice.verdict())
         .put("notes", List.copyOf(notes))
-        .put("showRun", advice.run().flatMap(run -> runCommand()).orElse(null));
+        .put("showRun", advice.run().flatMap(_ -> runCommand()).orElse(null));
   }
 
   private List<Block> footer(Advice advice) {

@@ -57,7 +57,7 @@ final class LocalWorkspace implements Workspace {
         name -> Optional.ofNullable(variables.computeIfAbsent(name, exported::get));
     if (new PlannedCommand(words, variables, this).deploysStack()) {
       try {
-        new ComposeLoader(this::text, environment, warning -> {}).load(resolveComposeFiles(words));
+        new ComposeLoader(this::text, environment, _ -> {}).load(resolveComposeFiles(words));
       } catch (ComposeException | UncheckedIOException invalid) {
         // With the variables read so far, the command reaches the same error and reports it.
       }
@@ -96,7 +96,7 @@ final class LocalWorkspace implements Workspace {
   private String resolve(String file) {
     String absolute = Path.of(file).toAbsolutePath().normalize().toString();
     if (file.equals("-")) {
-      contents.computeIfAbsent(absolute, name -> Optional.of(PipedInput.text(context)));
+      contents.computeIfAbsent(absolute, _ -> Optional.of(PipedInput.text(context)));
     } else if (!Files.exists(Path.of(file))) {
       throw ScenarioLoader.missing(Path.of(file));
     }

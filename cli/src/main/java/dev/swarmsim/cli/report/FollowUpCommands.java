@@ -39,7 +39,7 @@ public record FollowUpCommands(
     if (failed) {
       suggestions.add(new Suggestion(command("explain"), "see why it happened"));
     }
-    kept.ifPresent(directory -> {
+    kept.ifPresent(_ -> {
       suggestions.add(new Suggestion(command("replay"), "verify that it reproduces exactly"));
       suggestions.add(new Suggestion(command("step"), "step through it event by event"));
     });

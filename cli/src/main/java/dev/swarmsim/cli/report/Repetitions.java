@@ -32,7 +32,7 @@ final class Repetitions {
 
   void accept(RunLogLine line) {
     String shape = NUMBER.matcher(line.text()).replaceAll("#");
-    Map<String, Integer> shapes = seen.computeIfAbsent(line.node(), node -> new TreeMap<>());
+    Map<String, Integer> shapes = seen.computeIfAbsent(line.node(), _ -> new TreeMap<>());
     if (shapes.merge(shape, 1, Integer::sum) <= MAX_REPEATS) {
       flush();
       sink.accept(line);

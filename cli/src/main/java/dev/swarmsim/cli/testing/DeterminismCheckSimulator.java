@@ -39,7 +39,7 @@ final class DeterminismCheckSimulator extends ForwardingSimulator {
     TraceBuffer second = TraceBuffer.whole();
     RunResult result = super.run(scenario, options.watchedBy(first), log);
     RunOptions again = options.unwatched().withSeed(result.seed()).watchedBy(second);
-    RunResult repeated = plain.run(scenario, again, line -> {});
+    RunResult repeated = plain.run(scenario, again, _ -> {});
     Optional<Difference> difference = Difference.between(first, second);
     if (difference.isPresent()) {
       differed = true;

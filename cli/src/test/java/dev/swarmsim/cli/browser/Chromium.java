@@ -163,7 +163,7 @@ final class Chromium implements WebSocket.Listener {
       if (message.get("id") instanceof Long id) {
         calls.remove(id).complete(message);
       } else if (message.get("sessionId") instanceof String session) {
-        listeners.getOrDefault(session, event -> {}).accept(message);
+        listeners.getOrDefault(session, _ -> {}).accept(message);
       }
     }
     return WebSocket.Listener.super.onText(from, text, last);

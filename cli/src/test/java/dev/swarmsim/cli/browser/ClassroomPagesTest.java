@@ -149,7 +149,7 @@ class ClassroomPagesTest {
     var header =
         new SessionHeader(
             SEED, 0, 0, false, new Build("test", "", ""), ScenarioWriter.write(lesson.scenario()));
-    var plain = new StartingPoint("swarm", "No lesson", header, lesson.scenario(), world -> {});
+    var plain = new StartingPoint("swarm", "No lesson", header, lesson.scenario(), _ -> {});
     return ClassroomServer.open(
         2,
         List.of(plain, StartingPoint.of(lesson, header)),

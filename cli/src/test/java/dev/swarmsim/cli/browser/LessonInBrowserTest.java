@@ -222,7 +222,7 @@ class LessonInBrowserTest {
     }
     for (Pointer target : read(LessonPlay::taskTargets)) {
       LiveWorld live = world();
-      long requests = live.enter(stage -> live.latestRequest()).join();
+      long requests = live.enter(_ -> live.latestRequest()).join();
       learner.use(target.toString(), item);
       live.await(() -> live.latestRequest() > requests, 10_000).join();
     }
@@ -235,6 +235,6 @@ class LessonInBrowserTest {
 
   private static <T> T read(Function<LessonPlay, T> reader) {
     LiveWorld live = world();
-    return live.enter(stage -> reader.apply(live.lesson().orElseThrow())).join();
+    return live.enter(_ -> reader.apply(live.lesson().orElseThrow())).join();
   }
 }

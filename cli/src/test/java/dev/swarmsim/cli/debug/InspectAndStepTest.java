@@ -114,8 +114,8 @@ class InspectAndStepTest {
     var back = shell.typing("story\nto 30s\nto 9s\n").type("step", SCENARIO).out();
 
     assertEquals(
-        there.lines().filter(line -> line.startsWith("#")).reduce("", (a, b) -> b),
-        back.lines().filter(line -> line.startsWith("#")).reduce("", (a, b) -> b));
+        there.lines().filter(line -> line.startsWith("#")).reduce("", (_, b) -> b),
+        back.lines().filter(line -> line.startsWith("#")).reduce("", (_, b) -> b));
   }
 
   @Test

@@ -29,7 +29,7 @@ final class FaultCommandTest {
         "heal | {heal: all}"
       })
   void argumentsAreSentAsAStep(String arguments, String step) throws IOException {
-    assertEquals(step + "\n", typed(arguments, (uri, body) -> body));
+    assertEquals(step + "\n", typed(arguments, (_, body) -> body));
   }
 
   @ParameterizedTest

@@ -246,7 +246,7 @@ class ImportDumpTest {
   @Test
   void scrubbedValuesCostANote() throws IOException {
     saveAll();
-    files.replaceAll((name, text) ->
+    files.replaceAll((_, text) ->
         text.replaceAll("\"uid\":\"[^\"]*\"", "\"uid\":\"0\"")
             .replaceAll("\"startTime\":\"[^\"]*\"", "\"startTime\":\"null\"")
             .replace("\"kubeletVersion\"", "\"machineID\":0,\"kubeletVersion\""));
@@ -283,7 +283,7 @@ class ImportDumpTest {
     cluster.add(ApiKind.BUDGET, "shop/web", "{spec: {minAvailable: 1, selector: {}}}");
     saveAll();
     files.replaceAll(
-        (name, text) -> text.replace("policy/v1", "policy/v1beta1").replace("v1.34.1", "v1.20.9"));
+        (_, text) -> text.replace("policy/v1", "policy/v1beta1").replace("v1.34.1", "v1.20.9"));
 
     ClusterCapture capture = imported(directory());
 

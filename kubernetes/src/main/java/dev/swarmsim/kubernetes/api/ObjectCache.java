@@ -102,7 +102,7 @@ public final class ObjectCache {
     OfKind known = kinds.computeIfAbsent(kind, _ -> new OfKind());
     if (known.borrowed != null) {
       known.borrowed.forEach(object -> known.objects.put(kind.key(object), object));
-      known.later.forEach((key, object) -> known.objects.compute(key, (same, old) -> object));
+      known.later.forEach((key, object) -> known.objects.compute(key, (_, _) -> object));
       known.later.clear();
       known.borrowed = null;
     }
@@ -215,7 +215,7 @@ public final class ObjectCache {
     known.listing = null;
     Tree old = object == null ? known.objects.remove(key) : known.objects.put(key, object);
     if (known.sorted != null) {
-      known.sorted.compute(key, (same, before) -> object);
+      known.sorted.compute(key, (_, _) -> object);
     }
     known.indexes.forEach((index, entries) -> reindex(index, entries, key, old, object));
     return old;

@@ -54,7 +54,7 @@ public final class ApiServer {
   private final Map<String, Deque<Runnable>> quotaQueues = new LinkedHashMap<>();
 
   private BiFunction<ApiRequest, Consumer<ApiResult>, Consumer<ApiResult>> audit =
-      (request, result) -> result;
+      (_, result) -> result;
   private WatchCache cache = new WatchCache();
   private WatchCache watchCache = cache;
   private boolean loaded;
@@ -248,7 +248,7 @@ public final class ApiServer {
   }
 
   private void catchUp(long deadline, Consumer<ApiResult> failed, Runnable task) {
-    etcd.catchUp((ending, revision) -> {
+    etcd.catchUp((ending, _) -> {
       if (ending == EtcdClient.Ending.DONE) {
         task.run();
       } else if (timers.routine().monotonicNanos() < deadline) {
@@ -268,7 +268,7 @@ public final class ApiServer {
 
   /** Reports whether etcd has a quorum, for the server's health. */
   public void checkStore(Consumer<Boolean> healthy) {
-    etcd.catchUp((ending, revision) -> healthy.accept(ending == EtcdClient.Ending.DONE));
+    etcd.catchUp((ending, _) -> healthy.accept(ending == EtcdClient.Ending.DONE));
   }
 
   private ApiResult read(ApiRequest request) {
@@ -394,9 +394,9 @@ public final class ApiServer {
         cache.objects().unsorted(ApiKind.EVENT).stream()
             .filter(event -> lastSeen(event).compareTo(oldest) < 0)
             .toList();
-    expired.forEach(event -> handle(ApiRequest.delete(ApiKind.EVENT, event), result -> {}));
+    expired.forEach(event -> handle(ApiRequest.delete(ApiKind.EVENT, event), _ -> {}));
     if (compactTo > 0) {
-      etcd.commit(List.of(), compactTo, false, (ending, revision) -> {});
+      etcd.commit(List.of(), compactTo, false, (_, _) -> {});
     }
     compactTo = cache.revision();
     if (cache.objects().unsorted(ApiKind.EVENT).isEmpty()) {

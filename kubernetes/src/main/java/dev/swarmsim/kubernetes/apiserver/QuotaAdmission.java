@@ -32,7 +32,7 @@ final class QuotaAdmission {
     Map<String, Quantity> more = ResourceUse.of(kind, object);
     if (!old.isEmpty()) {
       ResourceUse.of(kind, old)
-          .forEach((name, amount) -> more.computeIfPresent(name, (same, now) -> now.minus(amount)));
+          .forEach((name, amount) -> more.computeIfPresent(name, (_, now) -> now.minus(amount)));
     }
     if (kind == ApiKind.CUSTOM && old.isEmpty()) {
       CustomType.definitionOf(object, writes.objects())

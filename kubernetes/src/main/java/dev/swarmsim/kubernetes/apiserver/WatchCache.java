@@ -145,7 +145,7 @@ public final class WatchCache {
             ? stored.key().substring(slash + 1)
             : kind.key(stored.value());
     if (kind == null) {
-      unique.compute(key, (same, old) -> stored.value() == null ? null : stored.revision());
+      unique.compute(key, (_, _) -> stored.value() == null ? null : stored.revision());
       return;
     }
     if (kind.isRare()) {
@@ -211,7 +211,7 @@ public final class WatchCache {
     known.watches.computeIfAbsent(group, _ -> new ArrayList<>()).add(watch);
     return () ->
         known.watches.computeIfPresent(
-            group, (same, watches) -> watches.remove(watch) && watches.isEmpty() ? null : watches);
+            group, (_, watches) -> watches.remove(watch) && watches.isEmpty() ? null : watches);
   }
 
   /** Returns the newest first. */
@@ -236,7 +236,7 @@ public final class WatchCache {
     later.forEach(change ->
         then.compute(
             kind.key(change.after() == null ? change.before() : change.after()),
-            (key, now) -> change.before()));
+            (_, _) -> change.before()));
     return Optional.of(then);
   }
 

@@ -104,7 +104,7 @@ public record DiskUse(ObjectCache objects, AttachableDisk disk) {
   /** Returns the pods that need it attached, by node. The node with the oldest one comes first. */
   public Map<String, List<Tree>> podsByNode() {
     return volumes().stream()
-        .filter(volume -> needsAttaching())
+        .filter(_ -> needsAttaching())
         .flatMap(volume ->
             objects
                 .find(ApiKind.CLAIM, VolumeMatching.claimKey(volume))

@@ -59,7 +59,7 @@ public final class EventRecorder {
 
   public void record(Notice notice) {
     long now = timers.monotonicNanos();
-    History history = objects.computeIfAbsent(notice.involved().text("uid"), uid -> new History());
+    History history = objects.computeIfAbsent(notice.involved().text("uid"), _ -> new History());
     if (objects.size() > MAX_OBJECTS) {
       objects.pollFirstEntry();
     }
@@ -68,8 +68,7 @@ public final class EventRecorder {
       history.written.keySet().retainAll(List.of(notice));
     }
     history.lastNanos = now;
-    Set<String> messages =
-        history.messages.computeIfAbsent(notice.reason(), reason -> new TreeSet<>());
+    Set<String> messages = history.messages.computeIfAbsent(notice.reason(), _ -> new TreeSet<>());
     boolean combined =
         messages.size() >= MAX_MESSAGES
             || (messages.add(notice.message()) && messages.size() == MAX_MESSAGES);
@@ -90,7 +89,7 @@ public final class EventRecorder {
           old.isEmpty(),
           () ->
               history.written.computeIfPresent(
-                  key, (same, latest) -> latest.put("metadata", created(notice).get("metadata"))));
+                  key, (_, latest) -> latest.put("metadata", created(notice).get("metadata"))));
     }
   }
 

@@ -20,9 +20,9 @@ public final class SyncPlan {
   /** A planned request. */
   public static final class Step {
     private final ApiRequest request;
-    private Function<ApiResult, Optional<Notice>> outcome = result -> Optional.empty();
+    private Function<ApiResult, Optional<Notice>> outcome = _ -> Optional.empty();
 
-    private Consumer<ApiResult> observer = result -> {};
+    private Consumer<ApiResult> observer = _ -> {};
 
     private Step(ApiRequest request) {
       this.request = request;
@@ -35,7 +35,7 @@ public final class SyncPlan {
     /** Sets the event that follows if the request succeeds. */
     public void reports(Tree object, String reason, String message) {
       then(result ->
-          Optional.of(Notice.normal(object, reason, message)).filter(notice -> result.succeeded()));
+          Optional.of(Notice.normal(object, reason, message)).filter(_ -> result.succeeded()));
     }
 
     /** Sets the function that receives the result, and returns the event about it. */

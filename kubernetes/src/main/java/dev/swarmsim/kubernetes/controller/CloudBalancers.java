@@ -71,7 +71,7 @@ final class CloudBalancers implements Controller {
         plan.againAfter(dueNanos.get(service.uid()) - plan.monotonicNanos());
         continue;
       }
-      String address = given.computeIfAbsent(service.uid(), uid -> take(taken));
+      String address = given.computeIfAbsent(service.uid(), _ -> take(taken));
       plan.send(
               ApiRequest.updateStatus(
                   ApiKind.SERVICE,

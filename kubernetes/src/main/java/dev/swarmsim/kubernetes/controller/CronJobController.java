@@ -87,7 +87,7 @@ final class CronJobController implements Controller {
       active.keySet().removeAll(results.goneUids);
       long due = cron.isDeleting() || cron.flag("spec.suspend") ? 0 : CronTimes.due(cron, plan);
       Optional<Tree> existing =
-          plan.objects().find(ApiKind.JOB, cron.namespace(), name(due)).filter(job -> due > 0);
+          plan.objects().find(ApiKind.JOB, cron.namespace(), name(due)).filter(_ -> due > 0);
       // An earlier leader has created it, and could not write the status.
       existing
           .filter(job -> Owners.controller(job).text("uid").equals(cron.uid()))

@@ -87,7 +87,7 @@ record DaemonTemplate(Tree set, Tree template) {
             byNode
                 .computeIfAbsent(
                     pod.text("spec.nodeName", Nodes.pinned(pod.tree("spec"))),
-                    node -> new ArrayList<>())
+                    _ -> new ArrayList<>())
                 .add(pod));
     byNode.remove("");
     var places = new ArrayList<Place>();

@@ -53,7 +53,7 @@ final class Dependents {
   }
 
   static void delete(Tree owner, Tree pod, SyncPlan plan) {
-    delete(owner, pod, plan, error -> {});
+    delete(owner, pod, plan, _ -> {});
   }
 
   static void delete(Tree owner, Tree pod, SyncPlan plan, Consumer<String> failed) {

@@ -32,6 +32,6 @@ final class Memories<T> {
           .retainAll(
               existing.stream().map(Tree::uid).collect(Collectors.toCollection(TreeSet::new)));
     }
-    return byUid.computeIfAbsent(object.uid(), uid -> initial.get());
+    return byUid.computeIfAbsent(object.uid(), _ -> initial.get());
   }
 }

@@ -103,11 +103,11 @@ final class NodeMonitor implements Controller {
         nodes.stream().anyMatch(Nodes::countsForZone)
             && nodes.stream().noneMatch(node -> Nodes.countsForZone(node) && isReady(node));
     if (wereLost && !allLost) {
-      heartbeats.replaceAll((uid, last) -> new Heartbeat(last.value(), now));
+      heartbeats.replaceAll((_, last) -> new Heartbeat(last.value(), now));
     }
     var zones = new TreeMap<String, List<Tree>>();
     nodes.forEach(
-        node -> zones.computeIfAbsent(Nodes.zone(node), zone -> new ArrayList<>()).add(node));
+        node -> zones.computeIfAbsent(Nodes.zone(node), _ -> new ArrayList<>()).add(node));
     paces.keySet().retainAll(zones.keySet());
     zones.forEach((zone, members) -> {
       Pace pace = paces.computeIfAbsent(zone, _ -> new Pace());

@@ -70,7 +70,7 @@ final class NodeSetup implements Controller {
   }
 
   private void sync(Tree old, SyncPlan plan) {
-    String range = ranges.computeIfAbsent(old.key(), key -> freeRange());
+    String range = ranges.computeIfAbsent(old.key(), _ -> freeRange());
     var keys = new ArrayList<>(readinessTaint(old));
     BY_CONDITION.keys().stream()
         .filter(type -> Conditions.holds(old, type))
@@ -112,7 +112,7 @@ final class NodeSetup implements Controller {
                         plan.nowNanos())))
             .then(result ->
                 Optional.of(Notice.warning(pod, "NodeNotReady", "Node is not ready"))
-                    .filter(notice -> result.succeeded()));
+                    .filter(_ -> result.succeeded()));
       }
     }
   }

@@ -33,7 +33,7 @@ final class Ownership {
 
   /** Returns what an owner controls. If that has to change first, plans it and returns nothing. */
   Optional<List<Tree>> claim(Tree owner, SyncPlan plan) {
-    return claim(owner, one -> true, one -> true, plan);
+    return claim(owner, _ -> true, _ -> true, plan);
   }
 
   /**

@@ -141,7 +141,7 @@ final class PodCollector implements Controller {
           pod,
           status.put("phase", "Failed").put("observedGeneration", pod.at("metadata.generation")),
           deletion,
-          result -> Optional.empty());
+          _ -> Optional.empty());
     }
   }
 }

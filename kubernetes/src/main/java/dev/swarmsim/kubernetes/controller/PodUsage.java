@@ -45,7 +45,7 @@ public final class PodUsage {
             .map(Quantity::millis)
             .or(() ->
                 SimAnnotations.load(workload, key)
-                    .filter(total -> serves(pod))
+                    .filter(_ -> serves(pod))
                     .map(total ->
                         total.millis()
                             / Math.max(

@@ -86,7 +86,7 @@ final class QuotaController implements Controller {
     }
     Tree hard = quota.tree("spec.hard");
     Tree amounts =
-        hard.mapValues((name, limit) ->
+        hard.mapValues((name, _) ->
             isCounted(name, plan.objects())
                 ? used.getOrDefault(name, Quantity.ZERO).toString()
                 : null);

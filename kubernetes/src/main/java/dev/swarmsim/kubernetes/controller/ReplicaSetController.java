@@ -44,7 +44,7 @@ final class ReplicaSetController implements Controller {
         .find(kind, key)
         .ifPresent(set ->
             ownership
-                .claim(set, Pods::isActive, pod -> true, plan)
+                .claim(set, Pods::isActive, _ -> true, plan)
                 .ifPresent(pods -> sync(set, pods, plan)));
   }
 

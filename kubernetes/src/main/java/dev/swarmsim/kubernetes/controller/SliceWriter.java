@@ -49,8 +49,7 @@ final class SliceWriter {
         change.kind() == ApiKind.ENDPOINT_SLICE ? change.versions() : List.<Tree>of()) {
       if (slice.labels().value(MANAGED_BY).equals(manager)) {
         String service = slice.namespace() + "/" + slice.labels().value(SERVICE_NAME);
-        awaited.computeIfPresent(
-            service, (same, one) -> one.key().equals(slice.key()) ? null : one);
+        awaited.computeIfPresent(service, (_, one) -> one.key().equals(slice.key()) ? null : one);
         enqueue.accept(service);
       }
     }

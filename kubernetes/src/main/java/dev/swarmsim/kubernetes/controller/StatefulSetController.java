@@ -58,7 +58,7 @@ final class StatefulSetController implements Controller {
     Predicate<String> isMember =
         Pattern.compile(Pattern.quote(set.name()) + "-(0|[1-9][0-9]{0,9})").asMatchPredicate();
     members
-        .claim(set, pod -> true, pod -> isMember.test(pod.name()), plan)
+        .claim(set, _ -> true, pod -> isMember.test(pod.name()), plan)
         .ifPresent(pods -> {
           var numbered = new TreeMap<Long, Tree>();
           pods.forEach(pod ->

@@ -107,6 +107,6 @@ final class TaintEviction implements Controller {
         result ->
             Optional.of(
                     Notice.normal(pod, "TaintManagerEviction", "Marking for deletion Pod " + key))
-                .filter(notice -> result.succeeded()));
+                .filter(_ -> result.succeeded()));
   }
 }

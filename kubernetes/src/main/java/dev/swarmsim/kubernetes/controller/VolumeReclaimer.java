@@ -128,6 +128,6 @@ final class VolumeReclaimer implements Controller {
     plan.send(request)
         .then(result ->
             Optional.of(Notice.warning(volume, "VolumeFailedDelete", failure))
-                .filter(notice -> result.succeeded() && !failure.isEmpty()));
+                .filter(_ -> result.succeeded() && !failure.isEmpty()));
   }
 }

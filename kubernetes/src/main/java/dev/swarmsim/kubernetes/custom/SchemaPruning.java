@@ -85,7 +85,7 @@ public final class SchemaPruning {
                   schema.tree("properties"),
                   all ->
                       all.mapValues(
-                          (key, own) -> own instanceof Tree field ? field.get("default") : null))
+                          (_, own) -> own instanceof Tree field ? field.get("default") : null))
               .mapValues((key, standard) -> tree.get(key) == null ? standard : null);
       room -= added.toString().length() - "{}".length();
       if (room < 0) {

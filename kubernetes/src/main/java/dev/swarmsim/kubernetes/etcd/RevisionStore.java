@@ -104,7 +104,7 @@ public final class RevisionStore {
       var change = new StoreChange(put.key(), ++revision, put.value());
       history.add(change, valueAt(put.key(), put.expected()), put.value());
       space.written(put);
-      current.compute(put.key(), (key, old) -> put.value() == null ? null : change);
+      current.compute(put.key(), (_, _) -> put.value() == null ? null : change);
     }
     alarmed =
         switch (transaction.purpose()) {

@@ -217,8 +217,7 @@ public final class StoreCodec {
         var fields = new TreeMap<String, Object>();
         for (long left = readNumber(); left > 0; left--) {
           String key = (String) read(null);
-          fields.compute(
-              key, (same, none) -> read(old instanceof Tree before ? before.get(key) : null));
+          fields.compute(key, (_, _) -> read(old instanceof Tree before ? before.get(key) : null));
         }
         yield Tree.from(fields);
       }

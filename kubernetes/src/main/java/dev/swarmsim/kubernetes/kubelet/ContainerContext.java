@@ -119,7 +119,7 @@ record ContainerContext(KubeletContext kubelet, Owner owner, boolean init, int i
               if (health == PodRuntime.Health.ASSUMED) {
                 inform(NOT_SIMULATED, "Hook is assumed to succeed: " + text);
               }
-              failure.accept(Optional.of(text).filter(any -> health == PodRuntime.Health.FAILED));
+              failure.accept(Optional.of(text).filter(_ -> health == PodRuntime.Health.FAILED));
             });
   }
 }

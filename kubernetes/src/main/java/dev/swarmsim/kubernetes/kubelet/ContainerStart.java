@@ -62,7 +62,7 @@ record ContainerStart(ContainerContext container, Listener listener) {
       return Optional.empty();
     } else if (security.has("runAsUser")) {
       return Optional.of("container's runAsUser breaks non-root policy")
-          .filter(any -> security.number("runAsUser") == 0);
+          .filter(_ -> security.number("runAsUser") == 0);
     }
     Optional<String> user =
         container
@@ -125,7 +125,7 @@ record ContainerStart(ContainerContext container, Listener listener) {
     Optional<PodRuntime.Instance> run =
         container.runtime().instances(container.pod().uid()).stream()
             .filter(one -> one.name().equals(name))
-            .reduce((older, newer) -> newer);
+            .reduce((_, newer) -> newer);
     container.inform("Created", "Created container: " + name);
     run.map(PodRuntime.Instance::message)
         .filter(message -> !message.isEmpty())

@@ -37,7 +37,7 @@ final class ContainerStatuses {
     Optional<Tree> waiting =
         container
             .problem()
-            .filter(any -> !Pods.isFinished(pod))
+            .filter(_ -> !Pods.isFinished(pod))
             .map(one -> Tree.of("reason", one.reason(), "message", one.message()));
     List<PodRuntime.Instance> runs = container.runs();
     if (runs.isEmpty()) {

@@ -32,7 +32,7 @@ final class ContainerStop {
           id,
           graceNanos + MIN_GRACE_NANOS,
           failure -> {
-            failure.ifPresent(output -> container.warn("FailedPreStopHook", "PreStopHook failed"));
+            failure.ifPresent(_ -> container.warn("FailedPreStopHook", "PreStopHook failed"));
             inHook = false;
             signalWhenDue();
           });

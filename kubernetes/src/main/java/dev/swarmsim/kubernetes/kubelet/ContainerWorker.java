@@ -86,7 +86,7 @@ final class ContainerWorker implements ContainerStart.Listener {
 
   /** Returns why it does not start; empty if it is not meant to. */
   Optional<StartProblem> problem() {
-    return problem.filter(any -> !container.pod().isDeleting() && !isDone());
+    return problem.filter(_ -> !container.pod().isDeleting() && !isDone());
   }
 
   /** Returns whether it is being started, for which the pod's later containers wait. */

@@ -77,7 +77,7 @@ public final class Kubelet {
             .ifPresent(PodWorker::sync));
     watch(
         ObjectFilter.where(ApiKind.NODE, "metadata.name", node.name()),
-        change -> {
+        _ -> {
           reporter.reportIfChanged();
           disks.nodeChanged();
           startPods();

@@ -51,7 +51,7 @@ final class NodeDisks {
       report();
     }
     boolean ready = areReady(disks);
-    waiting.compute(uid, (same, earlier) -> ready ? null : attached);
+    waiting.compute(uid, (_, _) -> ready ? null : attached);
     return ready;
   }
 

@@ -133,7 +133,7 @@ final class PodInputs {
   Tree texts(ApiKind kind, String name, boolean optional) {
     Tree data = get(kind, name, optional).tree("data");
     return kind == ApiKind.SECRET
-        ? data.mapValues((key, value) ->
+        ? data.mapValues((_, value) ->
             new String(Base64.getDecoder().decode(value.toString()), StandardCharsets.UTF_8))
         : data;
   }
@@ -145,7 +145,7 @@ final class PodInputs {
         ? object.tree("data")
         : object
             .tree("data")
-            .mapValues((key, value) -> encode(value.toString()))
+            .mapValues((_, value) -> encode(value.toString()))
             .putAll(object.tree("binaryData"));
   }
 

@@ -342,7 +342,7 @@ final class PodWorker implements ContainerContext.Owner {
     boolean alive = containers.stream().anyMatch(ContainerWorker::isAlive);
     if (Pods.isFinished(pod) && !removed) {
       // A final status stays, and the pod is removed only after its containers.
-      return Optional.of(pod).filter(any -> !alive);
+      return Optional.of(pod).filter(_ -> !alive);
     } else if (removed || (tearingDown && !tornDown) || (alive && !mounted && !mustEnd())) {
       // The last term: a new kubelet would report a running pod as without a network for a moment.
       return Optional.empty();
@@ -350,7 +350,7 @@ final class PodWorker implements ContainerContext.Owner {
       return Optional.empty();
     }
     long nowNanos = context.timers().dateNanos();
-    Optional<PodFailure> shown = failure.filter(any -> isFinished());
+    Optional<PodFailure> shown = failure.filter(_ -> isFinished());
     boolean rejected =
         address.isEmpty()
             && shown.filter(one -> one.cause() == PodFailure.Cause.ADMISSION).isPresent();

@@ -152,7 +152,7 @@ public final class Pods {
   /** Returns the name of the port that a probe asks for, if its container has no such port. */
   public static Optional<String> unknownPort(Tree container, Tree probe) {
     String name = probe.text("httpGet.port", probe.text("tcpSocket.port"));
-    return Optional.of(name).filter(any -> !name.isEmpty() && port(List.of(container), name) == 0);
+    return Optional.of(name).filter(_ -> !name.isEmpty() && port(List.of(container), name) == 0);
   }
 
   /** Returns the names of the pod's volume claims. */

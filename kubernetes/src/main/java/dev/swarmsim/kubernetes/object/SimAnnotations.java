@@ -153,15 +153,15 @@ public final class SimAnnotations {
   private static Optional<String> problem(Tree holder, String key, boolean isPod) {
     if (key.equals(CPU_LOAD) || key.equals(MEMORY_LOAD)) {
       return Optional.of("write a quantity, such as 500m or 1Gi")
-          .filter(text -> load(holder, key).isEmpty());
+          .filter(_ -> load(holder, key).isEmpty());
     } else if (key.equals(ATTACH_TIME)) {
       return holder.text("kind").matches("PersistentVolume|StorageClass|CSIDriver")
           ? Optional.of("write a time in whole s, m or h, such as 30s")
-              .filter(text -> attachNanos(holder).isEmpty())
+              .filter(_ -> attachNanos(holder).isEmpty())
           : Optional.of("put it on a PersistentVolume, a StorageClass or a CSIDriver");
     } else if (key.equals(POD_SECURITY)) {
       return Optional.of("put it on a namespace, with the value exempt")
-          .filter(text -> !holder.text("kind").equals("Namespace") || !isExempt(holder));
+          .filter(_ -> !holder.text("kind").equals("Namespace") || !isExempt(holder));
     }
     String[] name = key.substring(key.indexOf('/') + 1).split("\\.", 2);
     String value = holder.annotations().value(key);
@@ -176,10 +176,10 @@ public final class SimAnnotations {
     }
     return name[0].equals("exits")
         ? Optional.of("write never, an exit code, or a code and a time as in '1 after 30s'")
-            .filter(text -> !EXIT.matcher(value).matches())
+            .filter(_ -> !EXIT.matcher(value).matches())
         : Optional.of(
                 "write passes or fails, also with a probe or a time, as in 'readiness passes after"
                     + " 30s'")
-            .filter(text -> !PROBES.matcher(value).matches());
+            .filter(_ -> !PROBES.matcher(value).matches());
   }
 }

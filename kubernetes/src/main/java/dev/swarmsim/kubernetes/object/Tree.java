@@ -109,7 +109,7 @@ public final class Tree {
     if (levels < 0) {
       throw new IllegalArgumentException("exceeded max depth of " + MAX_DEPTH);
     } else if (value instanceof Tree tree) {
-      tree.forEach((key, inner) -> requireShallow(inner, levels - 1));
+      tree.forEach((_, inner) -> requireShallow(inner, levels - 1));
     } else if (value instanceof List<?> items) {
       items.forEach(item -> requireShallow(item, levels - 1));
     }

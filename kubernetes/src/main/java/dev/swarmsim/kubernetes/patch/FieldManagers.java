@@ -245,7 +245,7 @@ public final class FieldManagers {
     for (Object item : old) {
       applied.computeIfPresent(
           FieldSet.step(field, item),
-          (step, given) ->
+          (_, given) ->
               item instanceof Tree tree ? merged(field.type(), tree, (Tree) given) : given);
     }
     Iterator<Object> next = applied.values().iterator();

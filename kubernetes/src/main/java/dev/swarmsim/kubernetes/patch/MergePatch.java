@@ -36,7 +36,7 @@ public final class MergePatch {
     patch.forEach((key, value) ->
         fields.compute(
             key,
-            (same, old) ->
+            (_, old) ->
                 switch (value) {
                   case Tree.Null none -> null;
                   case Tree inner -> plain(old instanceof Tree tree ? tree : Tree.EMPTY, inner);
@@ -66,7 +66,7 @@ public final class MergePatch {
     for (String key : directive.equals("delete") ? List.<String>of() : patch.keys()) {
       if (!key.startsWith("$")) {
         fields.compute(
-            key, (same, old) -> merged(type == null ? null : type.field(key), old, patch.get(key)));
+            key, (_, old) -> merged(type == null ? null : type.field(key), old, patch.get(key)));
       }
     }
     patch.forEach((key, value) -> {
@@ -249,7 +249,7 @@ public final class MergePatch {
       case Tree tree ->
           tree.get(DIRECTIVE) != null
               ? null
-              : tree.mapValues((key, inner) -> withoutDirectives(inner));
+              : tree.mapValues((_, inner) -> withoutDirectives(inner));
       case List<?> items ->
           items.stream().map(MergePatch::withoutDirectives).filter(Objects::nonNull).toList();
       default -> value;

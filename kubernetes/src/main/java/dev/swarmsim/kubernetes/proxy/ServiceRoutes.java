@@ -223,7 +223,7 @@ public final class ServiceRoutes {
 
   /** Returns the node port that an argument of {@link #published(int)} stands for. */
   public Optional<Integer> nodePort(int port) {
-    return published(port, (service, offered) -> offered.count("nodePort"));
+    return published(port, (_, offered) -> offered.count("nodePort"));
   }
 
   /** Returns the ready endpoints of a service's port, on all nodes. */

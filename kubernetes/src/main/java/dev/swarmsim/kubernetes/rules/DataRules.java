@@ -21,7 +21,7 @@ record DataRules(ApiKind kind) implements KindRules {
     Tree encoded =
         object
             .tree("stringData")
-            .mapValues((key, text) ->
+            .mapValues((_, text) ->
                 Base64.getEncoder()
                     .encodeToString(text.toString().getBytes(StandardCharsets.UTF_8)));
     return object

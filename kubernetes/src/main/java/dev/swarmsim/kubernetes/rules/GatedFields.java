@@ -110,7 +110,7 @@ public final class GatedFields {
 
   private Tree ofTree(SchemaType type, Tree given) {
     Tree tree = type.name().equals("PodSpec") ? ofRestartPolicies(ofImageVolumes(given)) : given;
-    return tree.mapValues((name, value) -> ofField(type, tree, name));
+    return tree.mapValues((name, _) -> ofField(type, tree, name));
   }
 
   /** Returns the new value of a field, or null to remove it. */
@@ -125,8 +125,7 @@ public final class GatedFields {
     }
     if (field.arity() == SchemaField.Arity.MAP) {
       return tree.tree(name)
-          .mapValues(
-              (key, item) -> item instanceof Tree inner ? ofTree(field.type(), inner) : item);
+          .mapValues((_, item) -> item instanceof Tree inner ? ofTree(field.type(), inner) : item);
     }
     Object value = tree.edit(name, inner -> ofTree(field.type(), inner)).get(name);
     boolean emptied = Tree.EMPTY.equals(value) && !value.equals(tree.get(name));

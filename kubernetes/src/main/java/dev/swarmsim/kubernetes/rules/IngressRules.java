@@ -17,7 +17,7 @@ final class IngressRules implements KindRules {
     return context.objects().all(ApiKind.INGRESS_CLASS).stream()
         .filter(type -> type.annotations().value(DEFAULT_CLASS).equals("true"))
         .max(Comparator.comparing(type -> type.text("metadata.creationTimestamp")))
-        .filter(type -> ingress.annotations().get(CLASS) == null)
+        .filter(_ -> ingress.annotations().get(CLASS) == null)
         .map(type -> ingress.withDefault("spec.ingressClassName", type.name()))
         .orElse(ingress);
   }

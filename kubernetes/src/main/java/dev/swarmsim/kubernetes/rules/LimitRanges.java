@@ -252,6 +252,6 @@ public final class LimitRanges implements KindRules {
     return amount == null
         ? Optional.of(".  No " + part + " is specified")
         : Optional.of(", but " + part + " is " + amount)
-            .filter(text -> Integer.signum(amount.compareTo(bound)) == side);
+            .filter(_ -> Integer.signum(amount.compareTo(bound)) == side);
   }
 }

@@ -171,7 +171,7 @@ public final class StorageRules {
 
     @Override
     public void validateStatus(Part status, Tree old) {
-      status.entries("capacity", (name, amount) -> checkCapacity(amount));
+      status.entries("capacity", (_, amount) -> checkCapacity(amount));
     }
 
     @Override
@@ -226,7 +226,7 @@ public final class StorageRules {
       }
       spec.entries(
           "capacity",
-          (name, amount) -> {
+          (_, amount) -> {
             checkCapacity(amount);
             amount.invalidIf(amount.quantity().amount().signum() <= 0, "must be greater than zero");
           });

@@ -132,7 +132,7 @@ record FailedAttempts(ClusterLoad cluster, SchedulingQueue queue) {
                         pod,
                         "Preempted",
                         "Preempted by pod %s on node %s".formatted(demand.uid(), node.name)))
-                .filter(notice -> result.succeeded());
+                .filter(_ -> result.succeeded());
           });
     }
   }

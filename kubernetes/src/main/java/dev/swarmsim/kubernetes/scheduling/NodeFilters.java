@@ -50,7 +50,7 @@ final class NodeFilters {
   Optional<String> obstacle() {
     return named()
         .filter(Set::isEmpty)
-        .map(none -> "pod affinity terms conflict")
+        .map(_ -> "pod affinity terms conflict")
         .or(volumes::obstacle);
   }
 

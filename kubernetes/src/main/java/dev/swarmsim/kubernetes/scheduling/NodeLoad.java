@@ -64,7 +64,7 @@ final class NodeLoad {
 
   /** Adds a pod for the sign 1, and removes it for -1. */
   void count(PodDemand demand, int sign) {
-    pods.compute(demand.uid(), (uid, old) -> sign == 1 ? demand : null);
+    pods.compute(demand.uid(), (_, _) -> sign == 1 ? demand : null);
     demand.ports().forEach(sign == 1 ? ports::add : ports::remove);
     demand.others().forEach((resource, amount) -> others.merge(resource, sign * amount, Long::sum));
     cpuMillis += sign * demand.cpuMillis();

@@ -96,7 +96,7 @@ public final class PlacementModel {
       objects.all(ApiKind.POD).stream()
           .filter(one -> one.number("spec.priority") < demand.priority())
           .forEach(remove);
-      refusal = refusal.filter(any -> obstacle(demand).isPresent());
+      refusal = refusal.filter(_ -> obstacle(demand).isPresent());
     }
     removed.forEach(one -> cluster.add(one.getKey(), one.getValue()));
     return refusal;

@@ -98,7 +98,7 @@ public final class PodForecast {
     for (Tree pod : pods) {
       Tree owner = Owners.controller(pod);
       String key = owner.text("kind").equals("ReplicaSet") ? owner.text("uid") : pod.uid();
-      batches.computeIfAbsent(key, first -> new Batch(pod)).unplaced.add(pod);
+      batches.computeIfAbsent(key, _ -> new Batch(pod)).unplaced.add(pod);
     }
     return batches.values();
   }
@@ -206,7 +206,7 @@ public final class PodForecast {
       if (!lost.contains(node.name) && Nodes.isSelected(demand.pod().tree("spec"), node.node)) {
         String reason =
             obstacle.orElseGet(() -> String.join(", ", filters.refusal(node).reasons()));
-        nodes.computeIfAbsent(reason, first -> new ArrayList<>()).add(node.name);
+        nodes.computeIfAbsent(reason, _ -> new ArrayList<>()).add(node.name);
       }
     }
     return nodes;

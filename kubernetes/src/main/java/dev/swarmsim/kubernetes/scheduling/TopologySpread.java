@@ -178,7 +178,7 @@ final class TopologySpread {
 
   private static Predicate<NodeLoad> hasLabels(List<Tree> constraints) {
     List<String> keys = constraints.stream().map(one -> one.text("topologyKey")).toList();
-    return keys.isEmpty() ? node -> true : node -> keys.stream().allMatch(node::hasLabel);
+    return keys.isEmpty() ? _ -> true : node -> keys.stream().allMatch(node::hasLabel);
   }
 
   /** Returns the nodes that count according to a constraint's two policies. */

@@ -64,7 +64,7 @@ public final class OpenApi {
     Tree plain =
         schema
             .without("allOf")
-            .mapValues((key, value) -> value instanceof Tree inner ? inVersion2(inner) : value);
+            .mapValues((_, value) -> value instanceof Tree inner ? inVersion2(inner) : value);
     return schema.has("allOf")
         ? plain.put(
             "$ref",

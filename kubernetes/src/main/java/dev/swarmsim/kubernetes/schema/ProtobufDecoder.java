@@ -78,7 +78,7 @@ public final class ProtobufDecoder {
       String number = prefix + wire.number();
       SchemaField field = type.numbered(number);
       if (field != null) {
-        items.computeIfAbsent(field, key -> new ArrayList<>()).add(wire);
+        items.computeIfAbsent(field, _ -> new ArrayList<>()).add(wire);
       } else if (type.embeds(number)) {
         collect(type, number + ".", wire.bytes(), items);
       }

@@ -117,7 +117,7 @@ public final class TreeDecoder {
         if (!(value instanceof Tree map)) {
           throw mismatch(owner, value, "map[string]" + goType(field));
         }
-        yield map.mapValues((key, item) ->
+        yield map.mapValues((_, item) ->
             field.element().equals("Quantity") && !keepsZeros
                 ? inThousandths(element(owner, field, item).toString())
                 : element(owner, field, item));

@@ -35,7 +35,7 @@ class ObjectCacheProperties {
               .plus(Owners.PATH, Tree.of("uid", "v" + random.nextInt(3)));
       Tree stored = random.nextInt(4) == 0 ? null : pod;
       assertEquals(model.get(pod.key()), cache.put(ApiKind.POD, pod.key(), stored));
-      model.compute(pod.key(), (key, old) -> stored);
+      model.compute(pod.key(), (_, _) -> stored);
       BiConsumer<Collection<Tree>, Predicate<Tree>> agrees =
           (found, test) ->
               assertEquals(model.values().stream().filter(test).toList(), List.copyOf(found));
@@ -82,7 +82,7 @@ class ObjectCacheProperties {
         default -> {
           Tree stored = random.nextInt(4) == 0 ? null : pod;
           cache.putLater(ApiKind.POD, pod.key(), stored);
-          model.compute(pod.key(), (key, old) -> stored);
+          model.compute(pod.key(), (_, _) -> stored);
         }
       }
     }

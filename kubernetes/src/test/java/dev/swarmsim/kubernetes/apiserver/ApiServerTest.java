@@ -41,7 +41,7 @@ class ApiServerTest {
     List.of("x", "y", "z")
         .forEach(key ->
             server.send(
-                ApiRequest.patch(MAP, stored, Tree.EMPTY.with("data." + key, "1")), result -> {}));
+                ApiRequest.patch(MAP, stored, Tree.EMPTY.with("data." + key, "1")), _ -> {}));
     server.pass(1);
     assertEquals(
         List.of("x", "y", "z"),

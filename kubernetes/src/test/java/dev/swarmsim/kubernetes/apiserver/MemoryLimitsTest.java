@@ -80,7 +80,7 @@ class MemoryLimitsTest {
   @Test
   void concurrentWritesDoNotPassTheLimit() {
     IntStream.range(0, 30)
-        .forEach(i -> server.send(ApiRequest.create(MAP, map("m" + i, MILLION)), result -> {}));
+        .forEach(i -> server.send(ApiRequest.create(MAP, map("m" + i, MILLION)), _ -> {}));
     server.pass(1);
 
     assertEquals(20, server.objects().in(MAP, "default").size());

@@ -96,7 +96,7 @@ class AttachDetachControllerTest {
         withDisk(new AttachDetachController())
             .given(mounting(true).without(AttachableDisk.IN_USE), attachment("w1", true));
 
-    sync.run(DISK.name()).answer(request -> new ApiResult(409, Tree.EMPTY, List.of()));
+    sync.run(DISK.name()).answer(_ -> new ApiResult(409, Tree.EMPTY, List.of()));
 
     assertEquals(List.of("UPDATE nodes w1/status"), sync.summary());
   }

@@ -187,8 +187,7 @@ class CronJobControllerTest {
 
   @Test
   void createdJobIsListedEvenIfTheCacheLacksIt() {
-    run(cron("concurrencyPolicy: Forbid", 3600, null), null)
-        .answer(request -> ApiResult.ok(job(DUE)));
+    run(cron("concurrencyPolicy: Forbid", 3600, null), null).answer(_ -> ApiResult.ok(job(DUE)));
     assertEquals(List.of("SuccessfulCreate: Created job " + DUE), sync.events());
     assertEquals(0, sync.againNanos());
 

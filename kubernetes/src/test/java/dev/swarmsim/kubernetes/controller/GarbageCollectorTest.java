@@ -111,7 +111,7 @@ class GarbageCollectorTest {
   void serverDecidesOnAnOwnerThatTheCacheLacks(
       String claim, int code, String uid, long delay, String expected) {
     sync.given(owner("a").with("metadata.uid", "stale"), dependent("child", owner("a"))).run(CHILD);
-    sync.answer(request -> new ApiResult(code, Tree.EMPTY.with("metadata.uid", uid), List.of()));
+    sync.answer(_ -> new ApiResult(code, Tree.EMPTY.with("metadata.uid", uid), List.of()));
     assertEquals(delay * Times.SECOND, sync.againNanos(), claim);
     sync.run(CHILD);
     assertEquals(expected, outcome(), claim);

@@ -386,7 +386,7 @@ class JobControllerTest extends JobFixture {
 
   @Test
   void adoptedPodGetsTheFinalizer() {
-    run(job(""), "a orphan untracked").answer(request -> ApiResult.ok(job(""))).run(KEY);
+    run(job(""), "a orphan untracked").answer(_ -> ApiResult.ok(job(""))).run(KEY);
 
     assertTrue(JobTally.isTracked(written(sync, ApiKind.POD)));
   }

@@ -25,7 +25,7 @@ class OwnershipTest {
   private final Sync sync = new Sync(new ReplicaSetController(ApiKind.REPLICA_SET));
 
   private Sync confirmed() {
-    return sync.given(SET, backend("1 orphan")).run(KEY).answer(request -> ApiResult.ok(SET));
+    return sync.given(SET, backend("1 orphan")).run(KEY).answer(_ -> ApiResult.ok(SET));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -41,9 +41,7 @@ class OwnershipTest {
   void orphanIsAdoptedOnlyIfTheServerHasTheOwner(
       String claim, int code, String uid, boolean deleting, String expected) {
     Tree live = (deleting ? deleted(SET) : SET).with("metadata.uid", uid);
-    sync.given(SET, backend("1 orphan"))
-        .run(KEY)
-        .answer(request -> new ApiResult(code, live, List.of()));
+    sync.given(SET, backend("1 orphan")).run(KEY).answer(_ -> new ApiResult(code, live, List.of()));
     assertEquals(expected, writes(sync.run(KEY)), claim);
   }
 
@@ -52,7 +50,7 @@ class OwnershipTest {
     Tree other = Owners.reference(node("a", ""));
     sync.given(SET, backend("1").with(Owners.PATH, List.of(other, Owners.reference(SET))))
         .run(KEY)
-        .answer(request -> ApiResult.ok(SET));
+        .answer(_ -> ApiResult.ok(SET));
     assertEquals(0, sync.againNanos());
     assertEquals(
         List.of(other, Owners.controller(backend("1"))),

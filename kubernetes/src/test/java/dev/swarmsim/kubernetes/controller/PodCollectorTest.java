@@ -102,7 +102,7 @@ class PodCollectorTest {
   @ValueSource(ints = {200, 500})
   void podStaysUnlessTheServerSaysThatItsNodeIsGone(int code) {
     sync.given(backend("1"));
-    assertEquals("GET nodes a", collect(request -> failure(code)));
+    assertEquals("GET nodes a", collect(_ -> failure(code)));
     assertEquals(LiveReads.RETRY_NANOS, sync.againNanos());
   }
 

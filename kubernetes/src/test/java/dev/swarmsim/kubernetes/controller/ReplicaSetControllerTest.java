@@ -236,7 +236,7 @@ class ReplicaSetControllerTest {
   void orphanIsAdoptedOnlyIfTheServerStillHasTheSet(String change, String expected) {
     Tree fresh = MergePatch.plain(set(1), Workloads.fields(change));
 
-    run(set(1), "a orphan").answer(request -> ApiResult.ok(fresh));
+    run(set(1), "a orphan").answer(_ -> ApiResult.ok(fresh));
 
     assertEquals(change == null ? 0 : NEVER, sync.againNanos());
     assertEquals(expected, writes(sync.run(KEY)));
@@ -244,7 +244,7 @@ class ReplicaSetControllerTest {
 
   @Test
   void adoptionAndReleaseChangeTheOwnerOnce() {
-    run(set(1), "a orphan").answer(request -> ApiResult.ok(set(1))).run(KEY);
+    run(set(1), "a orphan").answer(_ -> ApiResult.ok(set(1))).run(KEY);
     assertEquals("uid-web", Owners.controller(written(sync, ApiKind.POD)).text("uid"));
 
     run(set(1), "a relabeled");

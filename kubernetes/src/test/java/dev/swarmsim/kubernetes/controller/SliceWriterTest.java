@@ -135,7 +135,7 @@ class SliceWriterTest {
 
   private Tree createUnseen() {
     Tree slice = written(sync.run(KEY), ApiKind.ENDPOINT_SLICE).with("metadata.name", "unseen");
-    sync.answer(request -> ApiResult.ok(slice));
+    sync.answer(_ -> ApiResult.ok(slice));
     return slice;
   }
 

@@ -168,7 +168,7 @@ public final class Sync {
     return requests().stream()
         .filter(one -> one.kind() == kind && one.subresource().equals("status"))
         .map(one -> one.tree().tree("status"))
-        .reduce(Tree.EMPTY, (first, last) -> last);
+        .reduce(Tree.EMPTY, (_, last) -> last);
   }
 
   /** Returns the events as {@code Reason: message}, with those that results have caused. */

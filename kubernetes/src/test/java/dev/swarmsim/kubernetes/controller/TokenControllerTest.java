@@ -67,7 +67,7 @@ class TokenControllerTest {
       String claim, String uid, int code, String expected) {
     sync.given(SECRET.withAnnotation(UID, uid))
         .run(KEY)
-        .answer(request -> new ApiResult(code, ACCOUNT, List.of()));
+        .answer(_ -> new ApiResult(code, ACCOUNT, List.of()));
     assertEquals(expected, writes(sync), claim);
   }
 

@@ -122,7 +122,7 @@ class VolumeReclaimerTest {
       String claim, int code, String uid, boolean released) {
     sync.given(PROVISIONED, claim("v", "").with("metadata.uid", "stale"))
         .run(KEY)
-        .answer(request -> new ApiResult(code, Tree.EMPTY.with("metadata.uid", uid), List.of()));
+        .answer(_ -> new ApiResult(code, Tree.EMPTY.with("metadata.uid", uid), List.of()));
     assertEquals(released ? "Released" : "", sync.status(ApiKind.VOLUME).text("phase"), claim);
     assertEquals(released ? NEVER : 15 * Times.SECOND, sync.againNanos());
   }

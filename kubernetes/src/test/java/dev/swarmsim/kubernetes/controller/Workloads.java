@@ -210,7 +210,7 @@ final class Workloads {
 
   /** Returns a server that rejects every request. */
   static Function<ApiRequest, ApiResult> failing(int code, String message) {
-    return request -> new ApiError(code, "", message).result();
+    return _ -> new ApiError(code, "", message).result();
   }
 
   /** Asserts that a tree has at least some fields; null stands for one that it lacks. */

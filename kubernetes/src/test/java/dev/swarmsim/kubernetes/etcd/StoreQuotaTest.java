@@ -42,7 +42,7 @@ class StoreQuotaTest {
 
   @Test
   void everyVersionTakesSpaceUntilItIsCompacted() {
-    IntStream.range(0, 3).forEach(i -> apply(put(LARGE)));
+    IntStream.range(0, 3).forEach(_ -> apply(put(LARGE)));
     apply(put(null));
     assertEquals(3, versions());
     apply(Purpose.REQUEST, 3);
@@ -53,7 +53,7 @@ class StoreQuotaTest {
 
   @Test
   void fileReusesFreedSpaceAndShrinksOnlyByDefragmentation() {
-    IntStream.range(0, 3).forEach(i -> apply(put(LARGE)));
+    IntStream.range(0, 3).forEach(_ -> apply(put(LARGE)));
     apply(Purpose.COMPACT, store.revision());
     apply(put(LARGE));
     assertEquals(8 * 4096, file.sizeBytes());
@@ -94,7 +94,7 @@ class StoreQuotaTest {
 
   @Test
   void snapshotKeepsTheAlarmAndTheSpaceOfTheHistory() {
-    IntStream.range(0, 3).forEach(i -> apply(put(LARGE)));
+    IntStream.range(0, 3).forEach(_ -> apply(put(LARGE)));
     apply(Purpose.RAISE_ALARM, 0);
     long usedBytes = store.usedBytes();
     store = StoreCodec.store(StoreCodec.encode(store));

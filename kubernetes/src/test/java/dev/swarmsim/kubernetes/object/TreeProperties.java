@@ -36,7 +36,7 @@ class TreeProperties {
     model.values().removeIf(String.class::isInstance);
     assertEquals(
         Tree.from(model),
-        one.putAll(other).mapValues((key, value) -> value instanceof String ? null : value));
+        one.putAll(other).mapValues((_, value) -> value instanceof String ? null : value));
   }
 
   @Property

@@ -78,7 +78,7 @@ class PodSchedulerTest {
 
   @Test
   void bindingWithAnUnknownOutcomeKeepsItsRoomAndItsNode() {
-    sync.given(pod("first", WHOLE)).run("").answer(request -> failure(504));
+    sync.given(pod("first", WHOLE)).run("").answer(_ -> failure(504));
     assertEquals(List.of(), sync.events());
     sync.given(pod("second", WHOLE)).run("");
     assertEquals(List.of(), bindings());
@@ -93,10 +93,7 @@ class PodSchedulerTest {
             node("a", "").withLabel("disk", "fast"),
             pod("first", WHOLE + ", nodeSelector: {disk: fast}"))
         .run("");
-    sync.answer(request -> failure(504))
-        .given(node("a", ""), pod("second", WHOLE))
-        .run("")
-        .succeed();
+    sync.answer(_ -> failure(504)).given(node("a", ""), pod("second", WHOLE)).run("").succeed();
     sync.pass(1).run("");
     assertEquals(words("second@a"), bindings());
   }
@@ -114,7 +111,7 @@ class PodSchedulerTest {
         .run("");
     Tree reported = sync.requests().getFirst().tree();
     assertEquals(message, Conditions.find(reported, "PodScheduled").text("message"));
-    sync.answer(request -> failure(409)).given(reported).pass(1).run("");
+    sync.answer(_ -> failure(409)).given(reported).pass(1).run("");
     assertEquals(List.of("FailedScheduling: " + message), sync.events());
     assertEquals(List.of(), sync.summary());
   }
@@ -202,7 +199,7 @@ class PodSchedulerTest {
   void provisionerIsAskedOnceForTheChosenNode() {
     sync.given(
         storageClass("late", "disks"), claim("data", LATE), pod("p", ClaimFilterTest.uses("data")));
-    sync.run("").answer(request -> failure(409)).pass(1).run("").succeed();
+    sync.run("").answer(_ -> failure(409)).pass(1).run("").succeed();
     Tree asked = sync.requests().getFirst().tree();
     assertEquals("a", asked.annotations().value(StorageRules.SELECTED_NODE));
     assertEquals(List.of(), sync.pass(60).run("").summary());

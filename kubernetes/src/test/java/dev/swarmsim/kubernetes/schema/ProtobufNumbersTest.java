@@ -142,6 +142,6 @@ class ProtobufNumbersTest {
             .plus("spec.volumes", Tree.of("name", "v").with("hostPath.path", "/data")),
         ProtobufDecoder.decode(
             ByteString.copyFromUtf8("k8s\0").concat(envelope.toByteString()).toByteArray(),
-            json -> null));
+            _ -> null));
   }
 }

@@ -93,7 +93,7 @@ final class CallHistory {
   void checkAppliedOnce(List<Applied> changes) {
     var indexes = new HashMap<ByteString, List<Long>>();
     for (Applied change : changes) {
-      List<Long> same = indexes.computeIfAbsent(change.command(), command -> new ArrayList<>());
+      List<Long> same = indexes.computeIfAbsent(change.command(), _ -> new ArrayList<>());
       same.add(change.index());
       int times = submitted.getOrDefault(change.command(), 0);
       if (same.size() > times) {

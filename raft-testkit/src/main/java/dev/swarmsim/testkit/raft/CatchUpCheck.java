@@ -73,7 +73,7 @@ final class CatchUpCheck {
   }
 
   private void sends(MemberId follower) {
-    long first = sent.computeIfAbsent(follower, id -> snapshotIndex);
+    long first = sent.computeIfAbsent(follower, _ -> snapshotIndex);
     if (first != snapshotIndex) {
       findings.accept(
           new GroupFinding(

@@ -39,7 +39,7 @@ final class GroupFaults {
           target -> new LinkFault.Isolate(target, Action.Direction.BOTH),
           target -> new NodeFault.Crash(target, NodeFault.Losing.TORN),
           target -> new LinkFault.Isolate(target, Action.Direction.OUT),
-          target ->
+          _ ->
               new LinkFault.Partition(
                   List.of(Target.Group.LEADER, Target.Group.FOLLOWERS), Action.Direction.BOTH),
           target -> new LinkFault.Reset(target, Optional.empty()),

@@ -67,7 +67,7 @@ final class GroupOperator {
       if (members.get().voters().size() > 1) {
         pursue(
             "member %s is demoted".formatted(voter.id()),
-            now -> Optional.<MembershipChange>of(demote).filter(change -> now.votes(voter.id())));
+            now -> Optional.<MembershipChange>of(demote).filter(_ -> now.votes(voter.id())));
       }
       return;
     }

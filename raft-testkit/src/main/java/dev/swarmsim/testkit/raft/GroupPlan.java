@@ -168,15 +168,15 @@ record GroupPlan(
                   call.client() + 1,
                   call.query() ? "queries" : "submits",
                   GroupFinding.show(call.body()));
-      lines.computeIfAbsent(call.atNanos(), time -> new ArrayList<>()).add(line);
+      lines.computeIfAbsent(call.atNanos(), _ -> new ArrayList<>()).add(line);
     }
     for (PlannedFault one : faults) {
       String length =
           one.fault().endsByItself() ? " for " + Durations.format(one.lengthNanos()) : "";
-      lines.computeIfAbsent(one.atNanos(), time -> new ArrayList<>()).add(one.fault() + length);
+      lines.computeIfAbsent(one.atNanos(), _ -> new ArrayList<>()).add(one.fault() + length);
     }
     for (PlannedOperation one : operations) {
-      lines.computeIfAbsent(one.atNanos(), time -> new ArrayList<>()).add(one.kind().name());
+      lines.computeIfAbsent(one.atNanos(), _ -> new ArrayList<>()).add(one.kind().name());
     }
     var text = new StringBuilder();
     lines.forEach((time, same) -> {

@@ -65,7 +65,7 @@ final class GroupSoftware<M extends StateMachine>
     this.infrastructure = infrastructure;
     this.names = infrastructure.names().subList(0, setup.machines());
     this.used = setup.size();
-    this.absent = setup.absence().map(length -> names.get(setup.size() - 1));
+    this.absent = setup.absence().map(_ -> names.get(setup.size() - 1));
     this.installed = names.subList(0, absent.isPresent() ? used - 1 : used);
     var sizes = new CatchUpCheck.EntrySizes();
     long longestTimeoutNanos = 2L * setup.raft().electionTicks() * setup.raft().tickNanos();

@@ -293,7 +293,7 @@ public final class RunningGroup<M extends StateMachine> implements AutoCloseable
               () -> {
                 var _ =
                     call(next.client(), next.query(), next.body())
-                        .whenComplete((result, failure) -> {
+                        .whenComplete((_, _) -> {
                           plannedCalls--;
                           callInTurn(calls);
                         });

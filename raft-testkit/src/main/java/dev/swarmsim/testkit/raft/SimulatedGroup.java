@@ -50,7 +50,7 @@ public final class SimulatedGroup<M extends StateMachine> {
   private Optional<List<GroupPlan.PlannedFault>> givenFaults = Optional.empty();
   private Optional<Function<RandomGenerator, ByteString>> queries = Optional.empty();
   private BiFunction<? super M, ByteString, ByteString> answers =
-      (machine, query) -> {
+      (_, _) -> {
         throw new IllegalStateException("nothing answers queries; call SimulatedGroup.queries");
       };
   private Optional<Model<?, ByteString, ByteString>> model = Optional.empty();

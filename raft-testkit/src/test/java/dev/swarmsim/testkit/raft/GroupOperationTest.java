@@ -23,7 +23,7 @@ class GroupOperationTest {
   void historyIsLinearizableUnderAllOperations(int size) {
     var group =
         SimulatedGroup.of(size, Sum::new)
-            .queries(random -> SumModel.READ, (machine, query) -> Sum.text(machine.sum))
+            .queries(_ -> SumModel.READ, (machine, _) -> Sum.text(machine.sum))
             .model(new SumModel());
 
     assertDoesNotThrow(group.operations(GroupOperation.values()).seeds(SEEDS)::check);

@@ -29,7 +29,7 @@ class GroupSettingsTest {
   void historyIsLinearizableWithRandomSettingsAndALateMember(int size) {
     var group =
         SimulatedGroup.of(size, Sum::new)
-            .queries(random -> SumModel.READ, (machine, query) -> Sum.text(machine.sum))
+            .queries(_ -> SumModel.READ, (machine, _) -> Sum.text(machine.sum))
             .model(new SumModel());
 
     assertDoesNotThrow(

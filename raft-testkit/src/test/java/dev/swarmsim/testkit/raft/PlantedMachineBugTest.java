@@ -139,7 +139,7 @@ class PlantedMachineBugTest {
         "to 2 calls and 0 faults",
         SimulatedGroup.of(3, Cached::new)
             .model(new SumModel())
-            .queries(random -> SumModel.READ, (machine, query) -> Sum.text(machine.previous)));
+            .queries(_ -> SumModel.READ, (machine, _) -> Sum.text(machine.previous)));
   }
 
   @Test
@@ -204,7 +204,7 @@ class PlantedMachineBugTest {
         "replicas-agree",
         "the query \"peek\" changed the state",
         SimulatedGroup.of(3, Sum::new)
-            .queries(random -> Sum.text("peek"), (machine, query) -> Sum.text(machine.count++)));
+            .queries(_ -> Sum.text("peek"), (machine, _) -> Sum.text(machine.count++)));
   }
 
   @Test
@@ -222,7 +222,7 @@ class PlantedMachineBugTest {
         "replicas-agree",
         "Does a query change a field",
         SimulatedGroup.of(3, Peeked::new)
-            .queries(random -> Sum.text("peek"), (machine, query) -> Sum.text(machine.peeks++)));
+            .queries(_ -> Sum.text("peek"), (machine, _) -> Sum.text(machine.peeks++)));
   }
 
   private static GroupFailure assertFound(String check, String text, SimulatedGroup<?> group) {

@@ -42,7 +42,7 @@ class SimulatedGroupTest {
                     .entriesForSlowFollowers(0)
                     .snapshotChunkBytes(8)
                     .build())
-            .queries(random -> SumModel.READ, (machine, query) -> Sum.text(machine.sum))
+            .queries(_ -> SumModel.READ, (machine, _) -> Sum.text(machine.sum))
             .model(new SumModel())
             .seeds(SEEDS)
             .check();

@@ -145,7 +145,7 @@ final class ClientCalls implements ClientConnection.Listener {
       return;
     }
     var result = new CompletableFuture<ByteString>();
-    var _ = result.whenComplete((done, failure) -> end());
+    var _ = result.whenComplete((_, _) -> end());
     long deadlineNanos = nowNanos() + Math.min(MAX_CLOSE_NANOS, setup.timeoutNanos());
     unsent.add(new Call(++calls, Kind.CLOSE_SESSION, ByteString.EMPTY, deadlineNanos, result));
     advance();

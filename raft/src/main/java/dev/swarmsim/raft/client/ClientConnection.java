@@ -50,7 +50,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<ByteBuf> {
     wiring
         .loop()
         .register(channel)
-        .addListener(registered ->
+        .addListener(_ ->
             channel
                 .connect(remote)
                 .addListener(attempt -> {

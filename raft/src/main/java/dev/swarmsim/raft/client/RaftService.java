@@ -105,7 +105,7 @@ public final class RaftService implements AutoCloseable {
     return open(
         server,
         address,
-        query -> {
+        _ -> {
           throw new UnsupportedOperationException("this service was opened without queries");
         });
   }
@@ -121,7 +121,7 @@ public final class RaftService implements AutoCloseable {
       ClientProtocol protocol,
       Function<ClientRequest, CompletableFuture<ClientResponse>> executor,
       ByteString closed) {
-    return serve(server, address, protocol, (request, hasRoom) -> executor.apply(request), closed);
+    return serve(server, address, protocol, (request, _) -> executor.apply(request), closed);
   }
 
   /** Like {@code openWith}, with queries that wait for room. */
@@ -142,7 +142,7 @@ public final class RaftService implements AutoCloseable {
                 server
                     .proposeIfSupported(
                         new SessionUpkeep(options.maxResultBytes(), session).encode())
-                    .thenApply(done -> ClientResponse.of(closed))),
+                    .thenApply(_ -> ClientResponse.of(closed))),
         new ConnectionBudget(options.maxClientBytes(), options.maxClientConnections()));
   }
 
@@ -156,8 +156,8 @@ public final class RaftService implements AutoCloseable {
         wiring,
         address,
         protocol,
-        (request, hasRoom) -> executor.apply(request),
-        session ->
+        (request, _) -> executor.apply(request),
+        _ ->
             CompletableFuture.completedFuture(
                 new ClientResponse.Invalid("this port does not end sessions")),
         new ConnectionBudget(MAX_BYTES, MAX_CONNECTIONS));

@@ -91,7 +91,7 @@ final class ServedConnection {
     channel
         .pipeline()
         .addLast(new Bytes(), protocol.newFrameDecoder(protocol.maxRequestBytes()), new Frames());
-    channel.closeFuture().addListener(done -> release());
+    channel.closeFuture().addListener(_ -> release());
   }
 
   boolean holdsBytes() {

@@ -58,13 +58,13 @@ public final class HistoryPage {
             operation.calledNanos(),
             operation.answeredNanos());
     bars.put(operation, bar);
-    keys.computeIfAbsent(operation.key(), key -> new ArrayList<>()).add(bar);
+    keys.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(bar);
     return this;
   }
 
   /** Adds an operation that failed without effect and is not part of the checked history. */
   public HistoryPage addFailed(int client, String key, String text, long fromNanos, long toNanos) {
-    keys.computeIfAbsent(key, unseen -> new ArrayList<>())
+    keys.computeIfAbsent(key, _ -> new ArrayList<>())
         .add(new Bar(++lastNumber, client, text, Look.FAIL, fromNanos, toNanos));
     return this;
   }

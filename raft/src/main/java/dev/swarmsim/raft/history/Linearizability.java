@@ -33,7 +33,7 @@ public final class Linearizability {
     }
     SortedMap<String, List<Operation<C, A>>> byKey = new TreeMap<>();
     for (Operation<C, A> operation : history) {
-      byKey.computeIfAbsent(operation.key(), key -> new ArrayList<>()).add(operation);
+      byKey.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(operation);
     }
     long steps = 0;
     Optional<Verdict> undecided = Optional.empty();

@@ -98,7 +98,7 @@ final class LinearizationSearch<S, C, A> {
   private boolean isNew(SearchState<S> configuration) {
     var place =
         new CacheKey<>(configuration.response(), configuration.state(), configuration.ahead());
-    List<NumberSet> spent = seen.computeIfAbsent(place, unseen -> new ArrayList<>(1));
+    List<NumberSet> spent = seen.computeIfAbsent(place, _ -> new ArrayList<>(1));
     compared += 1 + spent.size();
     if (spent.stream().anyMatch(configuration.spent()::containsAll)) {
       return false;

@@ -44,7 +44,7 @@ final class Timeline<C, A> {
   private List<List<Integer>> kinds() {
     Map<C, List<Integer>> byCall = new LinkedHashMap<>();
     for (int number = responses; number < operations.size(); number++) {
-      byCall.computeIfAbsent(operation(number).call(), call -> new ArrayList<>()).add(number);
+      byCall.computeIfAbsent(operation(number).call(), _ -> new ArrayList<>()).add(number);
     }
     return List.copyOf(byCall.values());
   }

@@ -194,7 +194,7 @@ final class LogicUpgrade {
     proposing = true;
     var result = new CompletableFuture<ByteString>();
     // After a failure the state asks again.
-    var _ = result.whenComplete((done, failure) -> proposing = false);
+    var _ = result.whenComplete((_, _) -> proposing = false);
     return Optional.of(
         new Request.Place(number -> new Input.Propose(number, command.get()), result));
   }

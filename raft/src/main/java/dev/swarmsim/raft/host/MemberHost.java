@@ -519,10 +519,10 @@ final class MemberHost
       loop.execute(() -> {
         if (!stopped) {
           shutDown(reason, null);
-          transport.closed().addListener(closed -> transportClosed.complete(null));
+          transport.closed().addListener(_ -> transportClosed.complete(null));
           events.closed();
         } else {
-          transport.closed().addListener(closed -> transportClosed.complete(null));
+          transport.closed().addListener(_ -> transportClosed.complete(null));
         }
       });
     } catch (RejectedExecutionException loopStopped) {

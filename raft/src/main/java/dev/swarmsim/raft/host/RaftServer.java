@@ -157,7 +157,7 @@ public final class RaftServer implements AutoCloseable {
     Objects.requireNonNull(change, "change");
     var result = new CompletableFuture<ByteString>();
     requests.post(new Request.Place(request -> new Input.Change(request, change), result));
-    return result.thenApply(nothing -> null);
+    return result.thenApply(_ -> null);
   }
 
   /** Transfers leadership; completes when this member is no longer the leader. */

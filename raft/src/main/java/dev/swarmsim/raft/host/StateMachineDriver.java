@@ -185,7 +185,7 @@ final class StateMachineDriver {
         () -> {
           try (StoredSnapshot stored = snapshots.open(last)) {
             requireNeeded(last);
-            InputStream in = stored.stream(bytes -> requireNeeded(last));
+            InputStream in = stored.stream(_ -> requireNeeded(last));
             Runnable rest = last.index() > storedIndex ? state.load(in) : state.reload(in);
             long size = stored.size();
             return () ->

@@ -45,7 +45,7 @@ final class KeyValueRequests {
   }
 
   private CompletableFuture<ClientResponse> change(MembershipChange change) {
-    return RequestExecutor.respond(server.change(change).thenApply(settled -> line("ok")));
+    return RequestExecutor.respond(server.change(change).thenApply(_ -> line("ok")));
   }
 
   private static ClientResponse line(String text) {

@@ -109,7 +109,7 @@ public final class MicrometerMetrics implements RaftMetrics {
 
   @Override
   public void followerLagMeasured(List<FollowerLag> now) {
-    now.forEach(lag -> followers.computeIfAbsent(lag.id(), id -> register(lag)).lag().set(lag));
+    now.forEach(lag -> followers.computeIfAbsent(lag.id(), _ -> register(lag)).lag().set(lag));
     for (MemberId id : List.copyOf(followers.keySet())) {
       if (now.stream().noneMatch(lag -> lag.id().equals(id))) {
         followers.remove(id).gauges().forEach(registry::remove);

@@ -80,7 +80,7 @@ final class ClientSession {
     Optional<ByteString> result =
         results.computeIfAbsent(
             command.sequence(),
-            unknown -> {
+            _ -> {
               Optional<ByteString> first = apply.get();
               resultBytes += size(first);
               return first;

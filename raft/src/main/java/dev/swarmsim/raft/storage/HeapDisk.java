@@ -36,7 +36,7 @@ public final class HeapDisk implements Disk {
 
   @Override
   public DiskFile open(String path) {
-    return files.computeIfAbsent(path, created -> new HeapFile());
+    return files.computeIfAbsent(path, _ -> new HeapFile());
   }
 
   @Override

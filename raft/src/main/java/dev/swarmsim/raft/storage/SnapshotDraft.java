@@ -82,7 +82,7 @@ public final class SnapshotDraft implements AutoCloseable {
   /** Appends and writes data, and returns the CRC-32C of all data so far. */
   public int append(ByteString data) {
     try {
-      data.writeTo(stream(bytes -> {}));
+      data.writeTo(stream(_ -> {}));
     } catch (IOException e) {
       throw new DiskException("write", path, e);
     }

@@ -196,7 +196,7 @@ public final class NettyTransport<M> implements Transport<M> {
     wiring
         .loop()
         .register(channel)
-        .addListener(registered -> channel.connect(address).addListener(this::onDialled));
+        .addListener(_ -> channel.connect(address).addListener(this::onDialled));
   }
 
   private void onDialled(io.netty.util.concurrent.Future<? super Void> attempt) {
@@ -232,7 +232,7 @@ public final class NettyTransport<M> implements Transport<M> {
     boolean secured = channel.pipeline().get(SslHandler.class) != null;
     channel
         .closeFuture()
-        .addListener(ended -> {
+        .addListener(_ -> {
           if (secured) {
             wiring.loop().execute(end);
           } else {

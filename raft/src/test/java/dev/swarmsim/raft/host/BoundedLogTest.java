@@ -110,7 +110,7 @@ class BoundedLogTest {
     assertTrue(rejected.getMessage().contains("maxLogBytes"), rejected.getMessage());
     assertTrue(leader.status().lastIndex() > 90);
     OptionsGroup.await(
-        () -> leader.propose(ByteString.EMPTY).handle((done, failure) -> failure == null).join());
+        () -> leader.propose(ByteString.EMPTY).handle((_, failure) -> failure == null).join());
   }
 
   @Test
@@ -186,7 +186,7 @@ class BoundedLogTest {
 
     @Override
     public SnapshotWriter captureSnapshot() {
-      return out -> {
+      return _ -> {
         try {
           released.await();
         } catch (InterruptedException e) {

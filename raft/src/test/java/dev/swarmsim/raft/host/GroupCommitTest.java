@@ -91,7 +91,7 @@ class GroupCommitTest {
   @Test
   void readEndsTheWaitAndKeepsItsPlace() {
     var requests = new ArrayList<>(proposals(2, 100));
-    requests.add(1, new Request.Read(() -> {}, failure -> {}));
+    requests.add(1, new Request.Read(() -> {}, _ -> {}));
     group.inFlight(NOW, 1);
     requests.forEach(request -> group.add(NOW, List.of(request)));
 

@@ -128,8 +128,7 @@ class LogicUpgradeTest {
     var released = new CompletableFuture<Void>();
     group.start(options, new SessionMachine(new SlowRestore(released)));
 
-    Throwable failure =
-        group.leader().proposeIfSupported(close).handle((done, error) -> error).get();
+    Throwable failure = group.leader().proposeIfSupported(close).handle((_, error) -> error).get();
     released.complete(null);
 
     assertInstanceOf(RaftException.Refused.class, failure);
@@ -225,7 +224,7 @@ class LogicUpgradeTest {
 
     @Override
     public SnapshotWriter captureSnapshot() {
-      return out -> {};
+      return _ -> {};
     }
 
     @Override

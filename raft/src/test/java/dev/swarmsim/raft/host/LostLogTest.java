@@ -50,7 +50,7 @@ class LostLogTest {
 
   @Test
   void memberInMemoryStopsAfterARestart() throws Exception {
-    group.found(3, id -> new Storage.Memory());
+    group.found(3, _ -> new Storage.Memory());
     commit();
     group.stop(TWO);
 
@@ -106,12 +106,11 @@ class LostLogTest {
     group.stop(THREE);
     awaitStop(group.startOn(THREE, files("empty")));
     group.startAgain(TWO);
-    group.change(leader -> new MembershipChange.Remove(THREE));
+    group.change(_ -> new MembershipChange.Remove(THREE));
 
     var error =
         assertThrows(
-            ExecutionException.class,
-            () -> group.change(leader -> new MembershipChange.AddVoter(lost)));
+            ExecutionException.class, () -> group.change(_ -> new MembershipChange.AddVoter(lost)));
 
     assertTrue(error.getMessage().contains("its id stays taken"), error.getMessage());
   }
@@ -120,7 +119,7 @@ class LostLogTest {
   void emptiedJoinerStops() throws Exception {
     found(3);
     Member joiner = group.join(4, files("4"));
-    group.change(leader -> new MembershipChange.AddLearner(joiner));
+    group.change(_ -> new MembershipChange.AddLearner(joiner));
     group.awaitApplied(List.of("a"));
     // The next leader has no record of what the joiner has acknowledged.
     group.stop(ONE);
@@ -215,7 +214,7 @@ class LostLogTest {
     group.startOn(ONE, files("backup"));
     RaftServer returning = group.startAgain(TWO);
 
-    group.change(leader -> new MembershipChange.AddLearner(members.get(1)));
+    group.change(_ -> new MembershipChange.AddLearner(members.get(1)));
 
     String advice = awaitStop(returning);
     assertTrue(advice.contains("contradicts what this member has committed"), advice);
@@ -236,8 +235,7 @@ class LostLogTest {
         List.of(
             new MembershipChange.AddVoter(group.join(2, files("2"))),
             new MembershipChange.AddVoter(group.join(3, files("3"))));
-    group.change(
-        leader -> new MembershipChange.Together(both, MembershipChange.Transition.AUTOMATIC));
+    group.change(_ -> new MembershipChange.Together(both, MembershipChange.Transition.AUTOMATIC));
     group.awaitApplied(List.of("a"));
   }
 

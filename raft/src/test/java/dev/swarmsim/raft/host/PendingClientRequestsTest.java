@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class PendingClientRequestsTest {
   @Test
   void pendingChangeHasAnUnknownOutcomeAfterLeadershipLoss() {
-    var requests = new PendingClientRequests(input -> {}, Optional::empty);
+    var requests = new PendingClientRequests(_ -> {}, Optional::empty);
     var response = new CompletableFuture<ByteString>();
     requests.take(
         List.of(
@@ -34,7 +34,7 @@ class PendingClientRequestsTest {
   @Test
   void overwrittenEntryRedirectsItsCallerToTheLeader() {
     var leader = Optional.of(new Member(new MemberId(2), "second:7000", "second"));
-    var requests = new PendingClientRequests(input -> {}, () -> leader);
+    var requests = new PendingClientRequests(_ -> {}, () -> leader);
     var result = new CompletableFuture<ByteString>();
     requests.take(
         List.of(new Request.Place(number -> new Input.Propose(number, ByteString.EMPTY), result)));

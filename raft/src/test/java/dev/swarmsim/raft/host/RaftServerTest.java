@@ -42,7 +42,7 @@ class RaftServerTest {
 
   @Test
   void commandCompletesWhenItIsApplied() throws Exception {
-    group.found(3, id -> new Storage.Memory());
+    group.found(3, _ -> new Storage.Memory());
 
     assertEquals("1", group.propose("a"));
     assertEquals("2", group.propose("b"));
@@ -51,7 +51,7 @@ class RaftServerTest {
 
   @Test
   void followerNamesTheLeader() throws Exception {
-    group.found(3, id -> new Storage.Memory());
+    group.found(3, _ -> new Storage.Memory());
     RaftServer leader = group.awaitLeader();
     RaftServer follower = group.anyBut(leader);
     group.await("the follower knows its leader", () -> follower.status().leader().isPresent());
@@ -65,7 +65,7 @@ class RaftServerTest {
   @Test
   void anotherMemberServesAfterTheLeaderStops() throws Exception {
     group.configure(RaftConfig.local());
-    group.found(3, id -> new Storage.Memory());
+    group.found(3, _ -> new Storage.Memory());
     group.proposeAtLeastOnce("a");
 
     group.stop(group.awaitLeader().status().id());
@@ -79,7 +79,7 @@ class RaftServerTest {
 
   @Test
   void everyMemberReadsAcknowledgedWrites() throws Exception {
-    group.found(3, id -> new Storage.Memory());
+    group.found(3, _ -> new Storage.Memory());
     group.propose("a");
     RaftServer follower = group.anyBut(group.awaitLeader());
     group.await("the follower knows its leader", () -> follower.status().leader().isPresent());
@@ -112,7 +112,7 @@ class RaftServerTest {
     }
     Member joining = group.join(2, new Storage.Files(directory.resolve("member-2")));
 
-    group.change(leader -> new MembershipChange.AddVoter(joining));
+    group.change(_ -> new MembershipChange.AddVoter(joining));
 
     group.propose("last");
     group.await("the joiner has everything", () -> group.machine(2).commands().size() == 26);
@@ -123,10 +123,10 @@ class RaftServerTest {
     // A transfer must end within an election timeout, here of hours. Only a sole voter is elected
     // without one, so the group grows from one member.
     group.configure(RaftConfig.local().but().electionTicks(1_000_000).build());
-    group.found(1, id -> new Storage.Memory());
+    group.found(1, _ -> new Storage.Memory());
     for (int id = 2; id <= 3; id++) {
       Member joining = group.join(id, new Storage.Memory());
-      group.change(any -> new MembershipChange.AddVoter(joining));
+      group.change(_ -> new MembershipChange.AddVoter(joining));
     }
     RaftServer leader = group.awaitLeader();
     MemberId target = group.anyBut(leader).status().id();
@@ -140,7 +140,7 @@ class RaftServerTest {
 
   @Test
   void pendingRequestsFailOnClose() throws Exception {
-    group.found(3, id -> new Storage.Memory());
+    group.found(3, _ -> new Storage.Memory());
     RaftServer leader = group.awaitLeader();
     group.members().stream().filter(one -> !one.equals(leader)).toList().forEach(RaftServer::close);
     var proposal = leader.propose(bytes("a"));
@@ -154,7 +154,7 @@ class RaftServerTest {
   @Test
   void failingDiskStopsTheMemberPermanently() throws Exception {
     var disk = new MemoryDisk();
-    group.found(1, id -> new Storage.OnDisk(disk));
+    group.found(1, _ -> new Storage.OnDisk(disk));
     group.propose("a");
 
     disk.startFailing();
@@ -168,7 +168,7 @@ class RaftServerTest {
 
   @Test
   void applicationThatThrowsStopsTheMember() throws Exception {
-    group.found(1, id -> new Storage.Memory());
+    group.found(1, _ -> new Storage.Memory());
 
     var proposal = cause(group.awaitLeader().propose(bytes("explode")));
 
@@ -180,7 +180,7 @@ class RaftServerTest {
 
   @Test
   void oversizedCommandIsRejected() throws Exception {
-    group.found(1, id -> new Storage.Memory());
+    group.found(1, _ -> new Storage.Memory());
 
     var error = cause(group.awaitLeader().propose(ByteString.copyFrom(new byte[2 << 20])));
 
@@ -205,7 +205,7 @@ class RaftServerTest {
 
   @Test
   void failedBindReleasesAllResources() throws Exception {
-    Configuration founders = group.found(1, id -> new Storage.Memory());
+    Configuration founders = group.found(1, _ -> new Storage.Memory());
     var files = new Storage.Files(directory);
     var again =
         RaftServerOptions.founder(
@@ -220,7 +220,7 @@ class RaftServerTest {
 
   @Test
   void closedMemberRejectsRequests() throws Exception {
-    Configuration founders = group.found(1, id -> new Storage.Memory());
+    Configuration founders = group.found(1, _ -> new Storage.Memory());
     group.stopAll();
     var alone =
         RaftServer.start(
@@ -241,7 +241,7 @@ class RaftServerTest {
 
   @Test
   void closedLeaderNoLongerReportsLeadership() throws Exception {
-    group.found(3, id -> new Storage.Memory());
+    group.found(3, _ -> new Storage.Memory());
     RaftServer leader = group.awaitLeader();
 
     leader.close();
@@ -253,7 +253,7 @@ class RaftServerTest {
 
   @Test
   void removalOfTheLeaderByItselfCompletes() throws Exception {
-    group.found(3, id -> new Storage.Memory());
+    group.found(3, _ -> new Storage.Memory());
     group.propose("a");
 
     assertDoesNotThrow(
@@ -262,7 +262,7 @@ class RaftServerTest {
 
   @Test
   void requestsQueuedBehindAFatalCommandComplete() throws Exception {
-    group.found(1, id -> new Storage.Memory());
+    group.found(1, _ -> new Storage.Memory());
     RaftServer member = group.awaitLeader();
 
     var exploding = member.propose(bytes("explode"));
@@ -276,7 +276,7 @@ class RaftServerTest {
 
   @Test
   void throwingQueryFailsOnlyItsCaller() throws Exception {
-    group.found(1, id -> new Storage.Memory());
+    group.found(1, _ -> new Storage.Memory());
     RaftServer member = group.awaitLeader();
 
     var query =

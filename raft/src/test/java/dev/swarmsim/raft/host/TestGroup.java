@@ -34,7 +34,7 @@ final class TestGroup implements AutoCloseable {
 
   /** Sets the parameters of the members that are founded or join later. */
   void configure(RaftConfig all) {
-    config = id -> all;
+    config = _ -> all;
   }
 
   Configuration found(int size, LongFunction<Storage> storage) throws IOException {

@@ -154,7 +154,7 @@ class WholeSnapshotPeerTest {
               new RaftCodec(),
               this,
               restored::completeExceptionally);
-      transport.listen().addListener(listening -> wake());
+      transport.listen().addListener(_ -> wake());
     }
 
     private void wake() {

@@ -87,7 +87,7 @@ class KeyValueNodeTest {
   @Test
   void clientFindsTheNextLeader() {
     stop();
-    start(id -> RaftConfig.local());
+    start(_ -> RaftConfig.local());
     client.put("a", "1");
 
     nodes.remove(leader()).close();

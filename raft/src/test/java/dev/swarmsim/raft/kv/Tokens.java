@@ -29,7 +29,7 @@ final class Tokens {
   static List<String> wrong(List<Token> written, UnaryOperator<String> lists) {
     SortedMap<String, List<Token>> byList = new TreeMap<>();
     for (Token token : written) {
-      byList.computeIfAbsent(token.list(), list -> new ArrayList<>()).add(token);
+      byList.computeIfAbsent(token.list(), _ -> new ArrayList<>()).add(token);
     }
     List<String> wrong = new ArrayList<>();
     byList.forEach((list, tokens) -> {

@@ -31,6 +31,6 @@ class TokensTest {
   }
 
   private static List<String> wrong(String list) {
-    return Tokens.wrong(WRITTEN, name -> list);
+    return Tokens.wrong(WRITTEN, _ -> list);
   }
 }

@@ -139,7 +139,7 @@ final class LedgerGroup implements AutoCloseable {
   /** Returns the size of a member's unfinished snapshot, or 0. */
   long unfinishedBytes(int id, String suffix) {
     File[] files =
-        directory(id).resolve("raft").toFile().listFiles((parent, name) -> name.endsWith(suffix));
+        directory(id).resolve("raft").toFile().listFiles((_, name) -> name.endsWith(suffix));
     return files == null || files.length == 0 ? 0 : files[0].length();
   }
 

@@ -78,8 +78,7 @@ final class LedgerProcess {
                 ? server.change(new MembershipChange.AddLearner(members.getLast()))
                 : server.read(() -> "up to date");
         System.out.println(
-            done.handle((result, failure) -> "order " + (failure == null ? "done" : "failed"))
-                .join());
+            done.handle((_, failure) -> "order " + (failure == null ? "done" : "failed")).join());
       }
       service.close();
     }

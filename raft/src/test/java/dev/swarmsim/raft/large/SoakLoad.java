@@ -90,7 +90,7 @@ final class SoakLoad implements AutoCloseable {
       results.add(
           client
               .submit(UnsafeByteOperations.unsafeWrap(command))
-              .whenComplete((result, failure) -> {
+              .whenComplete((_, failure) -> {
                 inFlight.release();
                 committedBytes.addAndGet(failure == null ? COMMAND_BYTES : 0);
                 failedCommands.addAndGet(failure == null ? 0 : 1);
@@ -102,7 +102,7 @@ final class SoakLoad implements AutoCloseable {
     }
     var _ =
         CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
-            .whenComplete((all, failure) -> {
+            .whenComplete((_, _) -> {
               client.close();
               closedClients.incrementAndGet();
             });

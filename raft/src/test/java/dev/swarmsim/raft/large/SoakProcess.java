@@ -97,8 +97,7 @@ final class SoakProcess implements StreamingStateMachine {
           default -> throw new IllegalArgumentException("unknown order " + order);
         }
         System.out.println(
-            done.handle((result, failure) -> "order " + (failure == null ? "done" : "failed"))
-                .join());
+            done.handle((_, failure) -> "order " + (failure == null ? "done" : "failed")).join());
       }
       service.close();
     }

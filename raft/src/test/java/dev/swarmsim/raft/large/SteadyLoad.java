@@ -52,7 +52,7 @@ final class SteadyLoad {
     var _ =
         client
             .submit(FileLedger.record(number))
-            .whenComplete((result, failure) -> {
+            .whenComplete((_, failure) -> {
               micros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - dueNanos));
               acknowledged.set(number, failure == null);
               unfinished.decrementAndGet();

@@ -90,7 +90,7 @@ class RecordedClientSessionsTest {
         usual.loop(),
         usual.clientChannel(),
         usual.serverChannel(),
-        recorded -> usual.address().apply(free),
+        _ -> usual.address().apply(free),
         usual.allocator());
   }
 

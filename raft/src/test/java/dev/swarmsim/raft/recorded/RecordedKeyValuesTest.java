@@ -162,8 +162,7 @@ class RecordedKeyValuesTest {
           tcp.serverChannel(),
           name ->
               tcp.address()
-                  .apply(
-                      freeAddresses.computeIfAbsent(name, recorded -> LoopbackPorts.freeAddress())),
+                  .apply(freeAddresses.computeIfAbsent(name, _ -> LoopbackPorts.freeAddress())),
           tcp.allocator());
     }
 
@@ -175,7 +174,7 @@ class RecordedKeyValuesTest {
     void assertHolds(String key, Optional<String> value)
         throws InterruptedException, ExecutionException {
       for (Running member : members.values()) {
-        assertEquals(value, done(each -> member.server().read(() -> member.store().get(key))), key);
+        assertEquals(value, done(_ -> member.server().read(() -> member.store().get(key))), key);
       }
     }
 

@@ -46,7 +46,7 @@ final class SessionModel {
     }
     return done(
         results.computeIfAbsent(
-            in.session() + "/" + in.sequence(), first -> application(in.command())));
+            in.session() + "/" + in.sequence(), _ -> application(in.command())));
   }
 
   private String application(ByteString command) {

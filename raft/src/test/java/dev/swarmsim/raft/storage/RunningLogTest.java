@@ -47,7 +47,7 @@ class RunningLogTest {
     start(true);
 
     var error =
-        assertThrows(DiskException.class, () -> Verdict.of(compactingBefore(call -> true), "raft"));
+        assertThrows(DiskException.class, () -> Verdict.of(compactingBefore(_ -> true), "raft"));
 
     assertEquals("disk: read raft: it changed during each of 50 readings", error.getMessage());
   }

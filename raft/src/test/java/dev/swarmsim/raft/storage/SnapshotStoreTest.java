@@ -35,12 +35,12 @@ class SnapshotStoreTest {
     byte[] data = new byte[size];
     new SplittableRandom(size).nextBytes(data);
     SnapshotDraft draft = store.create(LAST, MEMBERS);
-    draft.stream(bytes -> {}).write(data);
+    draft.stream(_ -> {}).write(data);
     draft.commit();
 
     try (StoredSnapshot stored = store.open(LAST)) {
       stored.verify();
-      assertArrayEquals(data, stored.stream(bytes -> {}).readAllBytes());
+      assertArrayEquals(data, stored.stream(_ -> {}).readAllBytes());
       assertEquals(checksum(data), stored.checksum());
       assertEquals(MEMBERS, stored.configuration());
     }
@@ -52,7 +52,7 @@ class SnapshotStoreTest {
     SnapshotFile.write(disk, "raft", new Snapshot(LAST, MEMBERS, data));
 
     try (StoredSnapshot stored = store.open(LAST)) {
-      assertEquals(data, ByteString.readFrom(stored.stream(bytes -> {})));
+      assertEquals(data, ByteString.readFrom(stored.stream(_ -> {})));
       assertEquals(checksum(data.toByteArray()), stored.checksum());
     }
   }

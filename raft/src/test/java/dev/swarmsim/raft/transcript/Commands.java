@@ -184,7 +184,7 @@ final class Commands {
             inside.contains(envelope.from().toString())
                 != inside.contains(envelope.to().toString()));
       }
-      default -> stage.lose(envelope -> false);
+      default -> stage.lose(_ -> false);
     }
   }
 

@@ -28,7 +28,7 @@ final class TranscriptGroup {
   private final SortedMap<MemberId, TranscriptMember> actors = new TreeMap<>();
   private final List<Envelope> underWay = new ArrayList<>();
   private List<String> log = new ArrayList<>();
-  private Predicate<Envelope> lost = envelope -> false;
+  private Predicate<Envelope> lost = _ -> false;
   private boolean quiet;
   private long lastNumber;
 

@@ -88,7 +88,7 @@ class TcpTransportTest {
                 NettyTransport.Settings.of(address, "c"),
                 new TextCodec(),
                 new Recorder(),
-                failure -> {});
+                _ -> {});
 
         assertTrue(transport.listen().await().isSuccess(), "taken after " + incarnation + " lives");
       }
@@ -187,7 +187,7 @@ class TcpTransportTest {
             NettyTransport.Settings.of(a.address, "c"),
             new TextCodec(),
             new Recorder(),
-            failure -> {});
+            _ -> {});
 
     assertTrue(second.listen().await().cause() instanceof IOException);
     second.close();

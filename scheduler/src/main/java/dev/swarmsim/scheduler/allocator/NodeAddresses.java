@@ -115,7 +115,7 @@ final class NodeAddresses {
 
   private void count(Task task, int by) {
     TreeMap<String, Integer> networks =
-        inUse.computeIfAbsent(task.getNodeId(), node -> new TreeMap<>());
+        inUse.computeIfAbsent(task.getNodeId(), _ -> new TreeMap<>());
     for (NetworkAttachment attachment : task.getNetworksList()) {
       if (needsBalancer(attachment.getNetwork())) {
         String id = attachment.getNetwork().getId();
@@ -194,7 +194,7 @@ final class NodeAddresses {
     ingress(view).ifPresent(requested::add);
     for (String id : inUse.getOrDefault(nodeId, new TreeMap<>()).keySet()) {
       view.get(ObjectKind.NETWORK, id)
-          .filter(found -> addresses.isAllocated(id))
+          .filter(_ -> addresses.isAllocated(id))
           .ifPresent(requested::add);
     }
     return requested;

@@ -141,6 +141,6 @@ final class PortAllocator {
   }
 
   private BitSet of(PortConfig port) {
-    return taken.computeIfAbsent(port.getProtocol(), protocol -> new BitSet());
+    return taken.computeIfAbsent(port.getProtocol(), _ -> new BitSet());
   }
 }

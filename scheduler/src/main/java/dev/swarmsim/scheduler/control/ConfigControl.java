@@ -73,7 +73,7 @@ final class ConfigControl {
               tx, stored.getSpec().getAnnotations().getName(), spec -> uses(spec, id));
           tx.delete(ObjectKind.CONFIG, id);
         },
-        view -> Write.DONE);
+        _ -> Write.DONE);
   }
 
   ControlReply list(StoreView view, ListConfigs request) {

@@ -32,7 +32,7 @@ final class ExplainControl {
           PlacementExplanation explanation = PlacementExplainer.explain(tx, task, tx.wallNanos());
           reply.setTaskExplanation(message(task, explanation));
         },
-        view -> reply.build());
+        _ -> reply.build());
   }
 
   private static TaskExplanation message(Task task, PlacementExplanation explanation) {

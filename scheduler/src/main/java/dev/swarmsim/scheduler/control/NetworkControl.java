@@ -71,7 +71,7 @@ final class NetworkControl {
           }
           tx.delete(ObjectKind.NETWORK, id);
         },
-        view -> Write.DONE);
+        _ -> Write.DONE);
   }
 
   private static void requireNoPublisher(Transaction tx) {

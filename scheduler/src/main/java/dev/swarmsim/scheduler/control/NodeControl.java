@@ -65,7 +65,7 @@ final class NodeControl {
           tx.tasksOfNode(id).forEach(task -> orphan(tx, task));
           tx.delete(ObjectKind.NODE, id);
         },
-        view -> Write.DONE);
+        _ -> Write.DONE);
   }
 
   private void requireDemotable(StoreView view, String id) {

@@ -81,7 +81,7 @@ final class SecretControl {
               tx, stored.getSpec().getAnnotations().getName(), spec -> uses(spec, id));
           tx.delete(ObjectKind.SECRET, id);
         },
-        view -> Write.DONE);
+        _ -> Write.DONE);
   }
 
   ControlReply list(StoreView view, ListSecrets request) {

@@ -100,7 +100,7 @@ final class ServiceControl {
           counts.remove(request.getId());
           createdVersions.remove(request.getId());
         },
-        view -> Write.DONE);
+        _ -> Write.DONE);
   }
 
   ControlReply list(StoreView view, ListServices request) {

@@ -43,6 +43,6 @@ final class TaskControl {
           }
           tx.delete(ObjectKind.TASK, request.getId());
         },
-        view -> Write.DONE);
+        _ -> Write.DONE);
   }
 }

@@ -13,7 +13,7 @@ final class RegistrationLimit {
 
   /** Returns whether the node may register now, and counts the registration if so. */
   boolean admits(String nodeId, long nowNanos) {
-    var times = admitted.computeIfAbsent(nodeId, unseen -> new ArrayDeque<>());
+    var times = admitted.computeIfAbsent(nodeId, _ -> new ArrayDeque<>());
     while (!times.isEmpty() && times.peekFirst() + PERIOD_NANOS <= nowNanos) {
       times.removeFirst();
     }

@@ -56,7 +56,7 @@ final class DelayedStarts {
       byDue.remove(start);
       byPredecessor.computeIfPresent(
           start.predecessorId,
-          (id, waiting) -> {
+          (_, waiting) -> {
             waiting.remove(taskId);
             return waiting.isEmpty() ? null : waiting;
           });
@@ -96,7 +96,7 @@ final class DelayedStarts {
     byTask.put(start.taskId, start);
     byDue.add(start);
     if (!start.predecessorId.isEmpty()) {
-      byPredecessor.computeIfAbsent(start.predecessorId, id -> new TreeSet<>()).add(start.taskId);
+      byPredecessor.computeIfAbsent(start.predecessorId, _ -> new TreeSet<>()).add(start.taskId);
     }
   }
 

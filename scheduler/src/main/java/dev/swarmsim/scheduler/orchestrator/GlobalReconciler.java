@@ -65,9 +65,7 @@ final class GlobalReconciler {
         "global: empty node " + nodeId,
         changes ->
             eachGlobalTask(
-                changes,
-                nodeId,
-                (service, task) -> changes.raiseDesiredState(task, TaskState.SHUTDOWN)));
+                changes, nodeId, (_, task) -> changes.raiseDesiredState(task, TaskState.SHUTDOWN)));
   }
 
   /** Deletes the global tasks of a node that was removed. */
@@ -75,7 +73,7 @@ final class GlobalReconciler {
     Changes.submit(
         transactor,
         "global: forget node " + nodeId,
-        changes -> eachGlobalTask(changes, nodeId, (service, task) -> changes.delete(task)));
+        changes -> eachGlobalTask(changes, nodeId, (_, task) -> changes.delete(task)));
   }
 
   private void update(Plan plan) {
@@ -117,9 +115,9 @@ final class GlobalReconciler {
   private Map<String, List<Task>> updatableByNode(Changes changes, Service service) {
     Map<String, List<Task>> byNode = new LinkedHashMap<>();
     for (Task task : changes.view().tasksOfService(service.getId())) {
-      byNode.computeIfAbsent(task.getNodeId(), id -> new ArrayList<>(1)).add(task);
+      byNode.computeIfAbsent(task.getNodeId(), _ -> new ArrayList<>(1)).add(task);
     }
-    byNode.replaceAll((nodeId, slot) -> restarts.updatable(service, slot));
+    byNode.replaceAll((_, slot) -> restarts.updatable(service, slot));
     return byNode;
   }
 

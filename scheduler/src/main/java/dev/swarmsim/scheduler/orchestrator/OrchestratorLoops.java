@@ -14,7 +14,7 @@ public final class OrchestratorLoops {
 
   /** Returns all loops, in the order in which SwarmKit's manager starts them. */
   public static List<LoopFactory> all() {
-    return all(placed -> {});
+    return all(_ -> {});
   }
 
   /**
@@ -28,10 +28,10 @@ public final class OrchestratorLoops {
         ServiceOrchestrator::global,
         ServiceOrchestrator::replicatedJobs,
         ServiceOrchestrator::globalJobs,
-        (transactor, random) -> new ConstraintEnforcer(transactor),
-        (transactor, random) -> new TaskReaper(transactor),
-        (transactor, random) -> new SchedulerLoop(transactor, placements),
-        (transactor, random) -> new Allocator(transactor));
+        (transactor, _) -> new ConstraintEnforcer(transactor),
+        (transactor, _) -> new TaskReaper(transactor),
+        (transactor, _) -> new SchedulerLoop(transactor, placements),
+        (transactor, _) -> new Allocator(transactor));
   }
 
   /**

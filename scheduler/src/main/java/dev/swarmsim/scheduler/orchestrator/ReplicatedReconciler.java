@@ -64,7 +64,7 @@ final class ReplicatedReconciler {
     if (missing > 0) {
       slots
           .free(missing)
-          .takeWhile(slot -> !changes.isFull())
+          .takeWhile(_ -> !changes.isFull())
           .forEach(slot -> taskFactory.create(changes, service, slot, ""));
     } else if (missing < 0) {
       remove(changes, slots.scaleDown().bestFirst(replicas, StoreLimits.MAX_BATCH_CHANGES));

@@ -21,7 +21,7 @@ final class RestartHistory {
       return;
     }
     TreeMap<Instance, Restarts> instances =
-        byService.computeIfAbsent(replacement.getServiceId(), id -> new TreeMap<>());
+        byService.computeIfAbsent(replacement.getServiceId(), _ -> new TreeMap<>());
     Instance instance = Instance.of(service, replacement);
     Restarts restarts = instances.get(instance);
     if (restarts == null || restarts.specVersion != replacement.getSpecVersion()) {

@@ -42,7 +42,7 @@ final class ScaleDown {
       return;
     }
     List<Ranked> onNode =
-        byNode.computeIfAbsent(slot.getFirst().getNodeId(), id -> new ArrayList<>());
+        byNode.computeIfAbsent(slot.getFirst().getNodeId(), _ -> new ArrayList<>());
     if (onNode.size() == nodesWithCopy.size()) {
       nodesWithCopy.add(0);
     }

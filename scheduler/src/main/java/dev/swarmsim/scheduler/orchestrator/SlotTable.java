@@ -53,7 +53,7 @@ final class SlotTable {
   }
 
   private List<Task> slotOf(Task task) {
-    return tasks.computeIfAbsent(task.getSlot(), number -> new ArrayList<>(1));
+    return tasks.computeIfAbsent(task.getSlot(), _ -> new ArrayList<>(1));
   }
 
   private void classify(long number, List<Task> slot) {

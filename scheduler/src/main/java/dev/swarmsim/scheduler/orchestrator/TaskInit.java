@@ -49,7 +49,7 @@ final class TaskInit {
     TreeMap<RestartHistory.Instance, List<Task>> slots = new TreeMap<>();
     for (Task task : tasks) {
       slots
-          .computeIfAbsent(RestartHistory.Instance.of(service, task), key -> new ArrayList<>())
+          .computeIfAbsent(RestartHistory.Instance.of(service, task), _ -> new ArrayList<>())
           .add(task);
     }
     return slots;

@@ -95,7 +95,7 @@ public final class TaskReaper implements ControlLoop {
 
   private void index(Task task, boolean exists) {
     var slot = new ServiceSlot(task.getServiceId(), created(task));
-    List<String> ids = bySlot.computeIfAbsent(slot, key -> new ArrayList<>(1));
+    List<String> ids = bySlot.computeIfAbsent(slot, _ -> new ArrayList<>(1));
     if (exists) {
       ids.add(task.getId());
     } else {
@@ -119,7 +119,7 @@ public final class TaskReaper implements ControlLoop {
     if (change.before().isEmpty()) {
       // Jobs keep all their tasks.
       if (!task.hasJobIteration()) {
-        dirty.computeIfAbsent(task.getServiceId(), id -> new TreeSet<>()).add(created(task));
+        dirty.computeIfAbsent(task.getServiceId(), _ -> new TreeSet<>()).add(created(task));
       }
     } else {
       noteRemovable(task);

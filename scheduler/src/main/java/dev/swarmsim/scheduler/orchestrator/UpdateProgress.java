@@ -55,7 +55,7 @@ final class UpdateProgress {
   void paused(String message) {
     write(
         "paused",
-        (service, now) ->
+        (service, _) ->
             inState(
                 service,
                 RollingUpdateConfig.isRollingBack(service)
@@ -68,7 +68,7 @@ final class UpdateProgress {
   void rolledBack(String message) {
     write(
         "rolled back",
-        (service, now) -> {
+        (service, _) -> {
           if (!service.hasPreviousSpec()) {
             return Optional.empty();
           }

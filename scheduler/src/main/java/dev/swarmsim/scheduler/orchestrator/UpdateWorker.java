@@ -162,7 +162,7 @@ final class UpdateWorker {
     return upToDate.stream()
         .filter(task -> task.getDesiredState() == TaskState.RUNNING)
         .findFirst()
-        .or(() -> upToDate.stream().reduce((a, b) -> b));
+        .or(() -> upToDate.stream().reduce((_, b) -> b));
   }
 
   private void keep(Changes changes, Task fresh, List<Task> tasks) {

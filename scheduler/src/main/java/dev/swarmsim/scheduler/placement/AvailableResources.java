@@ -124,6 +124,6 @@ public final class AvailableResources {
   }
 
   private GenericResourcePool pool(GenericResource unit) {
-    return generic.computeIfAbsent(unit.getKind(), kind -> new GenericResourcePool());
+    return generic.computeIfAbsent(unit.getKind(), _ -> new GenericResourcePool());
   }
 }

@@ -67,6 +67,6 @@ final class LoadLevels {
   }
 
   private BitSet level(long value) {
-    return levels.computeIfAbsent(value, absent -> new BitSet(nodes.size()));
+    return levels.computeIfAbsent(value, _ -> new BitSet(nodes.size()));
   }
 }

@@ -69,8 +69,8 @@ public final class RecentFailures {
       sweep(nowNanos);
     }
     failures
-        .computeIfAbsent(Key.of(task), key -> new LinkedHashMap<>())
-        .computeIfAbsent(task.getNodeId(), id -> new ArrayDeque<>())
+        .computeIfAbsent(Key.of(task), _ -> new LinkedHashMap<>())
+        .computeIfAbsent(task.getNodeId(), _ -> new ArrayDeque<>())
         .addLast(nowNanos);
   }
 
@@ -92,7 +92,7 @@ public final class RecentFailures {
     Map<String, Deque<Long>> ofTask =
         failures.isEmpty() ? Map.of() : failures.getOrDefault(Key.of(task), Map.of());
     if (ofTask.isEmpty()) {
-      return nodeId -> 0;
+      return _ -> 0;
     }
     return nodeId -> {
       Deque<Long> times = ofTask.get(nodeId);

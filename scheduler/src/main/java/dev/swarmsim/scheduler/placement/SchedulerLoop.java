@@ -63,7 +63,7 @@ public final class SchedulerLoop implements ControlLoop {
 
   /** Creates a loop without a placement listener. */
   public SchedulerLoop(Transactor transactor) {
-    this(transactor, placed -> {});
+    this(transactor, _ -> {});
   }
 
   /**

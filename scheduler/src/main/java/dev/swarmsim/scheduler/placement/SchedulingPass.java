@@ -45,8 +45,8 @@ final class SchedulingPass {
         single.add(task);
       } else {
         unassigned
-            .computeIfAbsent(task.getServiceId(), id -> new TreeMap<>())
-            .computeIfAbsent(task.getSpecVersion(), version -> new ArrayList<>())
+            .computeIfAbsent(task.getServiceId(), _ -> new TreeMap<>())
+            .computeIfAbsent(task.getSpecVersion(), _ -> new ArrayList<>())
             .add(task);
       }
     }

@@ -50,7 +50,7 @@ final class SingleTaskPlacement {
         return Optional.of(nodeSet.nodes().get(found));
       }
     }
-    int found = ranking(task, failures.orElse(id -> 0)).first(pipeline::passes);
+    int found = ranking(task, failures.orElse(_ -> 0)).first(pipeline::passes);
     return found < 0 ? Optional.empty() : Optional.of(nodeSet.nodes().get(found));
   }
 

@@ -89,7 +89,7 @@ public final class TaskForecast {
       } else if (!failed.isEmpty()
           && failed.stream().noneMatch(ConstraintFilter.class::isInstance)) {
         rejected
-            .computeIfAbsent(failed.getFirst().detail(task, usage), first -> new ArrayList<>())
+            .computeIfAbsent(failed.getFirst().detail(task, usage), _ -> new ArrayList<>())
             .add(name);
       }
     }

@@ -47,7 +47,7 @@ public final class ObjectKind<T> {
           2,
           "task",
           Task::getId,
-          task -> "",
+          _ -> "",
           Task::getMeta,
           (task, meta) -> task.toBuilder().setMeta(meta).build(),
           Task::getSerializedSize);

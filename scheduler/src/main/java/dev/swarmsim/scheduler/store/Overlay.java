@@ -90,7 +90,7 @@ final class Overlay implements Transaction {
 
   @Override
   public <T> List<T> all(ObjectKind<T> kind) {
-    return merged(kind, base.all(kind), object -> true);
+    return merged(kind, base.all(kind), _ -> true);
   }
 
   @Override

@@ -57,7 +57,7 @@ final class TaskIndex {
 
   private void enter(StoreRow<Task> entry, String value) {
     if (!value.isEmpty()) {
-      byKey.computeIfAbsent(value, absent -> new SortedRows<>()).add(entry);
+      byKey.computeIfAbsent(value, _ -> new SortedRows<>()).add(entry);
     }
   }
 

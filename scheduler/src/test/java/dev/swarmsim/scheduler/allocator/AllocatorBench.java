@@ -47,7 +47,7 @@ final class AllocatorBench implements Transactor {
                     .setId("cluster")
                     .addAllDefaultAddressPool(List.of(pools))
                     .build()),
-        outcome -> {});
+        _ -> {});
     bench.allocator.start(bench.nowNanos);
     bench.settle();
     return bench;
@@ -101,7 +101,7 @@ final class AllocatorBench implements Transactor {
 
   @Override
   public void submit(String name, Consumer<Transaction> body) {
-    submit(name, body, outcome -> {});
+    submit(name, body, _ -> {});
   }
 
   @Override

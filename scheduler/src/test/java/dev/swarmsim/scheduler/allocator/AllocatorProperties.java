@@ -148,7 +148,7 @@ class AllocatorProperties {
 
   private static Service.Builder randomService(String id, SplittableRandom random) {
     var networks = new ArrayList<>(NETWORKS);
-    networks.removeIf(network -> random.nextBoolean());
+    networks.removeIf(_ -> random.nextBoolean());
     Service.Builder service = service(id, networks.toArray(String[]::new));
     if (random.nextInt(3) == 0) {
       service

@@ -48,7 +48,7 @@ final class ControlProperties {
   @Property(tries = 100, seed = "20260101")
   void noRequestRevertsATaskOrRemovesItsNode(@ForAll long seed) {
     var random = new SplittableRandom(seed);
-    var host = FakeHost.leading(ControlApi::new, List.of((transactor, rng) -> new Watch()));
+    var host = FakeHost.leading(ControlApi::new, List.of((_, _) -> new Watch()));
     populate(host, random);
 
     for (int n = 0; n < REQUESTS; n++) {

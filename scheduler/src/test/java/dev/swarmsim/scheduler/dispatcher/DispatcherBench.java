@@ -168,7 +168,7 @@ public final class DispatcherBench implements Transactor {
     return messages().stream()
         .filter(SwarmMessage::hasSessionReply)
         .map(SwarmMessage::getSessionReply)
-        .reduce((first, second) -> second)
+        .reduce((_, second) -> second)
         .map(SessionReply::getSessionId)
         .orElseThrow();
   }
@@ -229,7 +229,7 @@ public final class DispatcherBench implements Transactor {
 
   @Override
   public void submit(String name, Consumer<Transaction> body) {
-    submit(name, body, outcome -> {});
+    submit(name, body, _ -> {});
   }
 
   @Override

@@ -48,7 +48,7 @@ public final class FakeHost {
 
   /** Returns the host of a running leader that serves no requests. */
   public static FakeHost leading(LoopFactory... loops) {
-    return leading((transactor, members, random) -> FakeHost::unexpected, List.of(loops));
+    return leading((_, _, _) -> FakeHost::unexpected, List.of(loops));
   }
 
   /** Returns the host of a running leader. */

@@ -58,7 +58,7 @@ final class LeaderTest {
         new Leader(
             new Incumbent(FakeHost.SELF, "other", Availability.ACTIVE),
             new Leader.Surroundings(host.store(), () -> 500, List::of, new SplittableRandom(1)),
-            (transactor, members, random) -> (request, reply) -> {},
+            (_, _, _) -> (_, _) -> {},
             List.of(loop::make));
 
     var effects = successor.start(5);
@@ -79,7 +79,7 @@ final class LeaderTest {
         new Leader(
             new Incumbent(FakeHost.SELF, "other", Availability.ACTIVE),
             new Leader.Surroundings(host.store(), () -> 500, List::of, new SplittableRandom(1)),
-            (transactor, members, random) -> (request, reply) -> {},
+            (_, _, _) -> (_, _) -> {},
             List.of());
 
     var propose = (LeaderEffect.Propose) successor.start(5).getFirst();
@@ -91,8 +91,7 @@ final class LeaderTest {
 
   @Test
   void loopsStartOnlyAfterTheBootstrapIsCommitted() {
-    var host =
-        new FakeHost((transactor, members, random) -> (request, reply) -> {}, List.of(loop::make));
+    var host = new FakeHost((_, _, _) -> (_, _) -> {}, List.of(loop::make));
 
     host.take(host.leader().start(host.now()));
     assertEquals(List.of(), received);
@@ -124,7 +123,7 @@ final class LeaderTest {
   @Test
   void transactionWithoutChangesCompletesImmediatelyAndProposesNothing() {
     var host = FakeHost.leading(loop::make);
-    loop.transactor.submit("idle", tx -> {}, outcomes::add);
+    loop.transactor.submit("idle", _ -> {}, outcomes::add);
 
     host.take(host.leader().drain(host.now()));
 
@@ -138,7 +137,7 @@ final class LeaderTest {
     var host = FakeHost.leading(loop::make);
     loop.transactor.submit(
         "refused",
-        tx -> {
+        _ -> {
           throw rejection;
         },
         outcomes::add);
@@ -155,7 +154,7 @@ final class LeaderTest {
     var host = FakeHost.leading(loop::make);
     loop.transactor.submit(
         "mistaken",
-        tx -> {
+        _ -> {
           throw new IllegalStateException("a bug");
         });
 
@@ -209,7 +208,7 @@ final class LeaderTest {
   void callerIsNotifiedOfTheCommitBeforeTheLoops() {
     var host = FakeHost.leading(loop::make);
     loop.transactor.submit(
-        "create", tx -> tx.create(ObjectKind.NODE, node("n1")), outcome -> received.add("done"));
+        "create", tx -> tx.create(ObjectKind.NODE, node("n1")), _ -> received.add("done"));
     host.take(host.leader().drain(host.now()));
 
     host.commit();

@@ -152,7 +152,7 @@ final class RoleManagerTest {
                 () -> 900,
                 () -> List.copyOf(host.members()),
                 new SplittableRandom(5)),
-            (transactor, members, random) -> (request, reply) -> {},
+            (_, _, _) -> (_, _) -> {},
             List.of());
 
     var effects = successor.start(host.now());

@@ -123,7 +123,7 @@ class JobsTest {
     cluster.run(1);
     complete(job, 0);
 
-    cluster.update(job, same -> {});
+    cluster.update(job, _ -> {});
     cluster.run(2);
 
     assertEquals(List.of(0L, 0L, 1L), slots(job));
@@ -139,7 +139,7 @@ class JobsTest {
     cluster.run(1);
     cluster.complete(cluster.running(job).get(0));
 
-    cluster.update(job, same -> {});
+    cluster.update(job, _ -> {});
     cluster.run(2);
 
     assertEquals(List.of(1L, 1L), cluster.tasks(job).stream().map(Task::getJobIteration).toList());

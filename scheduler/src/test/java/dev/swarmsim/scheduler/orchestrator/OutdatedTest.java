@@ -59,7 +59,7 @@ class OutdatedTest {
 
   @Test
   void otherChangesDoNotOutdateATask() {
-    assertFalse(isOutdatedBy(spec -> {}));
+    assertFalse(isOutdatedBy(_ -> {}));
     assertFalse(isOutdatedBy(spec -> spec.getReplicatedBuilder().setReplicas(9)));
     assertFalse(isOutdatedBy(spec -> spec.getAnnotationsBuilder().putLabels("a", "b")));
     assertFalse(isOutdatedBy(spec -> spec.getUpdateBuilder().setParallelism(9)));

@@ -117,7 +117,7 @@ final class TestCluster implements Transactor {
 
   @Override
   public void submit(String name, Consumer<Transaction> body) {
-    submit(name, body, outcome -> {});
+    submit(name, body, _ -> {});
   }
 
   @Override
@@ -192,7 +192,7 @@ final class TestCluster implements Transactor {
           "agents",
           tx ->
               reports.stream()
-                  .takeWhile(task -> !tx.isFull())
+                  .takeWhile(_ -> !tx.isFull())
                   .forEach(task -> tx.update(ObjectKind.TASK, task)));
     }
     return !reports.isEmpty();

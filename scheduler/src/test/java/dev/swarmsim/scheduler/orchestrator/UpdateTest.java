@@ -271,7 +271,7 @@ class UpdateTest {
     List<Task> before = cluster.running(web);
 
     cluster.scale(web, 3);
-    cluster.update(web, same -> {});
+    cluster.update(web, _ -> {});
     cluster.run(10);
 
     assertEquals(before.get(0).getId(), cluster.running(web).get(0).getId());

@@ -53,7 +53,7 @@ final class ReferenceScheduler {
     TreeMap<String, List<Node>> branches = new TreeMap<>();
     for (Node node : some) {
       String value = node.getSpec().getAnnotations().getLabelsOrDefault(label, "");
-      branches.computeIfAbsent(value, v -> new ArrayList<>()).add(node);
+      branches.computeIfAbsent(value, _ -> new ArrayList<>()).add(node);
     }
     TreeMap<String, Integer> before = new TreeMap<>();
     branches.forEach(

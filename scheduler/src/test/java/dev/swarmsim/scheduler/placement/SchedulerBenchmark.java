@@ -55,8 +55,8 @@ final class SchedulerBenchmark {
         new Leader(
             new Incumbent("manager", "cluster", NodeSpec.Availability.DRAIN),
             context,
-            (transactor, members, random) -> (request, reply) -> {},
-            List.of((transactor, random) -> new SchedulerLoop(transactor)));
+            (_, _, _) -> (_, _) -> {},
+            List.of((transactor, _) -> new SchedulerLoop(transactor)));
     todo.addAll(leader.start(nowNanos));
     carryOut();
   }
@@ -79,7 +79,7 @@ final class SchedulerBenchmark {
   }
 
   private static void run(int nodes, int tasks, String kind, int round) {
-    List<Node> newNodes = list(nodes, i -> node());
+    List<Node> newNodes = list(nodes, _ -> node());
     List<Task> newTasks = list(tasks, i -> task(kind, i));
     usedBytes();
     ManagementFactory.getMemoryPoolMXBeans().forEach(MemoryPoolMXBean::resetPeakUsage);

@@ -58,7 +58,7 @@ final class SchedulerLoopTest {
     swarm
         .host()
         .write(tx -> {
-          tx.create(ObjectKind.NODE, TestSwarm.node("a", node -> {}));
+          tx.create(ObjectKind.NODE, TestSwarm.node("a", _ -> {}));
           tx.delete(ObjectKind.NODE, "a");
         });
     swarm.settle();
@@ -223,7 +223,7 @@ final class SchedulerLoopTest {
     swarm
         .host()
         .write(tx -> {
-          tx.create(ObjectKind.TASK, TestSwarm.task("web", 1, task -> {}));
+          tx.create(ObjectKind.TASK, TestSwarm.task("web", 1, _ -> {}));
           tx.create(ObjectKind.TASK, TestSwarm.task("web", 2, task -> task.setNodeId("a")));
         });
     swarm.settle();
@@ -282,7 +282,7 @@ final class SchedulerLoopTest {
     swarm.addTask("web", 2);
     for (int i = 0; i < 24; i++) {
       swarm.passMillis(40);
-      swarm.changeNode("a", node -> {});
+      swarm.changeNode("a", _ -> {});
     }
     assertFalse(swarm.isAssigned("web.2"));
     swarm.passMillis(40);
@@ -293,7 +293,7 @@ final class SchedulerLoopTest {
   void passIsDecidedTogetherAndWrittenInBatchesOf200() {
     swarm.addNode("a");
     swarm.addNode("b");
-    swarm.addTasks("web", 500, task -> {});
+    swarm.addTasks("web", 500, _ -> {});
     long index = swarm.task("web.1").getMeta().getVersion();
     swarm.settle();
 
@@ -312,7 +312,7 @@ final class SchedulerLoopTest {
   @Test
   void decisionOutdatedByANodeChangeIsMadeAgain() {
     swarm.addNode("a");
-    swarm.addTasks("web", 500, task -> {});
+    swarm.addTasks("web", 500, _ -> {});
     var host = swarm.host();
     host.take(host.leader().wake(pastDebounce()));
     host.commit();
@@ -323,7 +323,7 @@ final class SchedulerLoopTest {
     host.write(tx -> {
       Node.Builder stored = tx.get(ObjectKind.NODE, "a").orElseThrow().toBuilder();
       tx.update(ObjectKind.NODE, stored.setStatus(down.getStatus()).build());
-      tx.create(ObjectKind.NODE, TestSwarm.node("b", node -> {}));
+      tx.create(ObjectKind.NODE, TestSwarm.node("b", _ -> {}));
     });
     swarm.settle();
 
@@ -335,7 +335,7 @@ final class SchedulerLoopTest {
     swarm.addNode("a");
     swarm.addNode("b");
     swarm.addRunning("db", 1, "a");
-    swarm.addTasks("web", 2, task -> {});
+    swarm.addTasks("web", 2, _ -> {});
     swarm.settle();
 
     Placed.Why first = swarm.placements().get(0).why();

@@ -44,8 +44,8 @@ class SchedulerTest {
   @Test
   void filterThatRejectedMostNodesComesFirst() {
     node("a", node -> node.getStatusBuilder().setState(NodeStatus.State.DOWN));
-    node("b", node -> {});
-    node("c", node -> {});
+    node("b", _ -> {});
+    node("c", _ -> {});
     Task.Builder big = task("web", 1);
     big.getSpecBuilder().getReservationsBuilder().setNanoCpus(9 * CPU);
 
@@ -90,8 +90,8 @@ class SchedulerTest {
 
   @Test
   void thirdTaskWithTheSameHostPortFindsNoNode() {
-    node("a", node -> {});
-    node("b", node -> {});
+    node("a", _ -> {});
+    node("b", _ -> {});
     List<Task> group = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
       Task.Builder task = task("web", i);
@@ -112,8 +112,8 @@ class SchedulerTest {
 
   @Test
   void maxReplicasPerNodeAreKeptAndExplainedWithoutACount() {
-    node("a", node -> {});
-    node("b", node -> {});
+    node("a", _ -> {});
+    node("b", _ -> {});
     List<Task> group = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
       Task.Builder task = task("web", i);
@@ -131,8 +131,8 @@ class SchedulerTest {
 
   @Test
   void rankingUsesServiceTasksThenTotalTasks() {
-    node("a", node -> {});
-    node("b", node -> {});
+    node("a", _ -> {});
+    node("b", _ -> {});
     nodes.get(0).add(running("other", "a"));
     nodes.get(0).add(running("other", "a"));
     nodes.get(1).add(running("web", "b"));
@@ -144,7 +144,7 @@ class SchedulerTest {
   @Test
   void emptiedNodeCatchesUpForOneServiceOnly() {
     for (String id : List.of("a", "b", "c", "d", "e")) {
-      node(id, node -> {});
+      node(id, _ -> {});
     }
     for (int i = 1; i < 5; i++) {
       for (int copies = 0; copies < 4; copies++) {
@@ -179,7 +179,7 @@ class SchedulerTest {
   void nodesWithoutTheLabelFormTheirOwnBranch() {
     zoned("a", "az1");
     zoned("b", "az2");
-    node("c", node -> {});
+    node("c", _ -> {});
     Task.Builder task = task("web", 1);
     task.getSpecBuilder().getPlacementBuilder().addSpread("node.labels.az").addSpread("nonsense");
     nodes.get(0).add(running("web", "a"));
@@ -203,8 +203,8 @@ class SchedulerTest {
 
   @Test
   void nodeWithFiveRecentFailuresIsTakenLast() {
-    node("a", node -> {});
-    node("b", node -> {});
+    node("a", _ -> {});
+    node("b", _ -> {});
     nodes.get(1).add(running("web", "b"));
     Task failed = task("web", 1).setNodeId("a").build();
     for (int i = 0; i < 4; i++) {
@@ -220,7 +220,7 @@ class SchedulerTest {
 
   @Test
   void preassignedTaskIsConfirmedOrRejectedWithTheBareReason() {
-    node("a", node -> {});
+    node("a", _ -> {});
     Task.Builder task = task("web", 0).setNodeId("a");
     task.getSpecBuilder().getReservationsBuilder().setNanoCpus(3 * CPU);
     Scheduler scheduler = scheduler();
@@ -234,7 +234,7 @@ class SchedulerTest {
 
   @Test
   void addingAndRemovingATaskRestoresTheNodeState() {
-    node("a", node -> {});
+    node("a", _ -> {});
     NodeUsage info = nodes.get(0);
     Task.Builder task = task("web", 1).setNodeId("a");
     task.getSpecBuilder()

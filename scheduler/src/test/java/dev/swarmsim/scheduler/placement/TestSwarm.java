@@ -20,7 +20,7 @@ final class TestSwarm {
 
   private final List<Placed> placements = new ArrayList<>();
   private final FakeHost host =
-      FakeHost.leading((transactor, random) -> new SchedulerLoop(transactor, placements::add));
+      FakeHost.leading((transactor, _) -> new SchedulerLoop(transactor, placements::add));
 
   TestSwarm() {
     // The leader's own node takes no tasks and shows in no explanation.
@@ -72,7 +72,7 @@ final class TestSwarm {
   }
 
   void addNode(String id) {
-    addNode(id, node -> {});
+    addNode(id, _ -> {});
   }
 
   void addNode(String id, Consumer<Node.Builder> change) {
@@ -104,7 +104,7 @@ final class TestSwarm {
   }
 
   void addTask(String service, long slot) {
-    addTask(service, slot, task -> {});
+    addTask(service, slot, _ -> {});
   }
 
   void addTask(String service, long slot, Consumer<Task.Builder> change) {

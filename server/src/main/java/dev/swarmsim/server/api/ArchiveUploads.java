@@ -98,8 +98,7 @@ public final class ArchiveUploads implements Uploads {
       return Optional.empty();
     }
     SortedMap<String, String> files = files(request);
-    files.replaceAll(
-        (path, content) -> FileContent.isText(content) ? change.apply(content) : content);
+    files.replaceAll((_, content) -> FileContent.isText(content) ? change.apply(content) : content);
     try {
       return Optional.of(FILES + encode(files));
     } catch (IOException impossible) {

@@ -67,9 +67,7 @@ final class ContainerLifecycleOperations {
   /** Wraps an operation that responds with 204 on completion. */
   private static RouteHandler done(BiFunction<EngineCall, Engine, CompletableFuture<Void>> what) {
     return call ->
-        call.node()
-            .await(engine -> what.apply(call, engine))
-            .thenApply(done -> Responses.noContent());
+        call.node().await(engine -> what.apply(call, engine)).thenApply(_ -> Responses.noContent());
   }
 
   private static CompletableFuture<HttpResponse> create(EngineCall call) {
@@ -120,7 +118,7 @@ final class ContainerLifecycleOperations {
   private static CompletableFuture<HttpResponse> rename(EngineCall call) {
     String name = call.request().parameter("name").orElse("");
     return call.await(daemon -> daemon.containers().rename(call.argument(), name))
-        .thenApply(done -> Responses.noContent());
+        .thenApply(_ -> Responses.noContent());
   }
 
   private static CompletableFuture<HttpResponse> update(EngineCall call) {
@@ -128,7 +126,7 @@ final class ContainerLifecycleOperations {
       throw new ApiException(BAD_REQUEST, "invalid JSON: expected an object");
     }
     return call.await(daemon -> daemon.containers().update(call.argument(), body))
-        .thenApply(done -> Responses.ok(new JsonObject().put("Warnings", null).build()));
+        .thenApply(_ -> Responses.ok(new JsonObject().put("Warnings", null).build()));
   }
 
   private static CompletableFuture<HttpResponse> prune(EngineCall call) {

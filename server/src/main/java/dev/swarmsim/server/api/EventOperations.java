@@ -29,8 +29,7 @@ final class EventOperations {
             TimeParameters.parameter(call, "until"));
     // An error must be reported before the response headers are sent.
     Timestamps.requireOrdered(subscription.since(), subscription.until());
-    return call.ask(
-        daemon -> new HttpResponse.Streamed(200, "application/json", subscription::open));
+    return call.ask(_ -> new HttpResponse.Streamed(200, "application/json", subscription::open));
   }
 
   /** The event stream of one client. */
@@ -41,7 +40,7 @@ final class EventOperations {
           node.daemon(stage)
               .system()
               .events(filter, since, until, event -> outlet.write(line(event)), outlet::end)
-              .ifPresent(stop -> outlet.onClose(() -> inWorld(later -> stop.run()))));
+              .ifPresent(stop -> outlet.onClose(() -> inWorld(_ -> stop.run()))));
     }
 
     private void inWorld(Consumer<WorldStage> action) {

@@ -74,7 +74,7 @@ final class ExecOperations {
           .await(engine ->
               detached(engine.execs(), call.argument())
                   .thenRun(() -> endPipedInput(engine.execs(), call.argument())))
-          .thenApply(begun -> Responses.done());
+          .thenApply(_ -> Responses.done());
     }
     // As in Docker, this request decides on the framing, not the one that created the exec.
     boolean raw = body.flag("Tty");
@@ -123,7 +123,7 @@ final class ExecOperations {
               @Override
               public void ended(int exitCode) {}
             })
-        .thenCompose(done -> {
+        .thenCompose(_ -> {
           started.complete(null);
           return started;
         });
@@ -136,7 +136,7 @@ final class ExecOperations {
     var reader = new StreamReader(outlet, raw, plan.output(), plan.errors() && !raw);
     return execs
         .start(exec.id(), reader)
-        .whenComplete((begun, failure) -> {
+        .whenComplete((_, failure) -> {
           if (failure == null) {
             listen(execs, exec, outlet, reader);
           } else if ((failure instanceof CompletionException ? failure.getCause() : failure)
@@ -170,7 +170,7 @@ final class ExecOperations {
             text -> execs.type(id, text),
             end,
             Optional.of(new DetachKeys(execs.options(id).detachKeys(), () -> reader.fail(DETACHED)))
-                .filter(keys -> plan.terminal())));
+                .filter(_ -> plan.terminal())));
   }
 
   /** Returns the user of the exec, which defaults to the container's user. */

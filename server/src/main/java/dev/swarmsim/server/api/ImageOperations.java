@@ -92,7 +92,7 @@ final class ImageOperations {
   /** BuildKit's cache is always empty. That of the classic builder consists of images. */
   private static CompletableFuture<HttpResponse> pruneBuilds(EngineCall call) {
     return call.node()
-        .ask(engine ->
+        .ask(_ ->
             Responses.ok(
                 new JsonObject().put("CachesDeleted", null).put("SpaceReclaimed", 0).build()));
   }
@@ -123,8 +123,7 @@ final class ImageOperations {
     }
     return call.ask(
             daemon -> daemon.images().pull(call.withTag(call.parameter("fromImage")), call.login()))
-        .thenCompose(
-            pull -> pull.accepted().thenApply(accepted -> ProgressStream.of(call, pull::report)));
+        .thenCompose(pull -> pull.accepted().thenApply(_ -> ProgressStream.of(call, pull::report)));
   }
 
   private static CompletableFuture<HttpResponse> push(EngineCall call) {
@@ -136,7 +135,7 @@ final class ImageOperations {
 
   private static CompletableFuture<HttpResponse> login(EngineCall call) {
     return call.await(daemon -> daemon.images().login(RegistryCredentials.forLogin(call.request())))
-        .thenApply(accepted ->
+        .thenApply(_ ->
             Responses.ok(
                 new JsonObject()
                     .put("IdentityToken", "")

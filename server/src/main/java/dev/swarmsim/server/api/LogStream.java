@@ -81,7 +81,7 @@ final class LogStream {
         throw new ApiException(
             500, "strconv.ParseInt: parsing \"%s\": invalid syntax".formatted(text));
       }
-      return Timestamps.fromUnixSeconds(text).filter(nanos -> !text.equals("0"));
+      return Timestamps.fromUnixSeconds(text).filter(_ -> !text.equals("0"));
     }
   }
 
@@ -102,12 +102,7 @@ final class LogStream {
             call,
             sources,
             new Options(
-                terminal,
-                !terminal,
-                call.request()::flag,
-                follows,
-                SERVICE_POLL_NANOS,
-                stage -> false),
+                terminal, !terminal, call.request()::flag, follows, SERVICE_POLL_NANOS, _ -> false),
             Format.of(call));
     return new HttpResponse.Streamed(200, terminal ? RAW : MULTIPLEXED, stream::begin);
   }
@@ -128,7 +123,7 @@ final class LogStream {
             call.request().flag("follow"),
             CONTAINER_POLL_NANOS,
             stage -> !now(stage, call, container).map(now -> now.state().alive()).orElse(false));
-    var stream = new LogStream(call, stage -> List.of(source), options, Format.of(call));
+    var stream = new LogStream(call, _ -> List.of(source), options, Format.of(call));
     return new HttpResponse.Streamed(200, terminal ? RAW : MULTIPLEXED, stream::begin);
   }
 
@@ -156,8 +151,7 @@ final class LogStream {
                             || (!now.startError().isEmpty()
                                 && !now.startError().equals(container.startError())))
                     .orElse(true));
-    var stream =
-        new LogStream(call, stage -> List.of(source(call, container)), options, Format.PLAIN);
+    var stream = new LogStream(call, _ -> List.of(source(call, container)), options, Format.PLAIN);
     if (!call.request().flag("logs") || !ContainerSettings.of(container).keepsLog()) {
       stream.read.put(container.id(), printed);
     }

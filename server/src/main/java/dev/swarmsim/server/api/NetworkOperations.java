@@ -70,7 +70,7 @@ final class NetworkOperations {
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.node()
         .await(engine -> engine.networks().remove(call.argument()))
-        .thenApply(done -> Responses.noContent());
+        .thenApply(_ -> Responses.noContent());
   }
 
   private static CompletableFuture<HttpResponse> connect(EngineCall call) {
@@ -79,7 +79,7 @@ final class NetworkOperations {
     object(body.get("EndpointConfig")).forEach((key, value) -> endpoint.put(key + "", value));
     return call.node()
         .await(engine -> engine.lifecycle().connect(call.argument(), container(body), endpoint))
-        .thenApply(done -> Responses.done());
+        .thenApply(_ -> Responses.done());
   }
 
   private static CompletableFuture<HttpResponse> disconnect(EngineCall call) {
@@ -87,7 +87,7 @@ final class NetworkOperations {
     boolean force = Boolean.TRUE.equals(body.get("Force"));
     return call.node()
         .await(engine -> engine.lifecycle().disconnect(call.argument(), container(body), force))
-        .thenApply(done -> Responses.done());
+        .thenApply(_ -> Responses.done());
   }
 
   private static Map<?, ?> object(Object tree) {

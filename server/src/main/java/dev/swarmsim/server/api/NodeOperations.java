@@ -38,13 +38,13 @@ final class NodeOperations {
     long version = call.objectVersion("node");
     return find(call)
         .thenCompose(node -> call.await(daemon -> daemon.nodes().update(node, version, spec)))
-        .thenApply(done -> Responses.done());
+        .thenApply(_ -> Responses.done());
   }
 
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     boolean force = call.request().flag("force");
     return call.await(daemon -> daemon.nodes().remove(call.argument(), force))
-        .thenApply(done -> Responses.done());
+        .thenApply(_ -> Responses.done());
   }
 
   private static CompletableFuture<Node> find(EngineCall call) {

@@ -28,7 +28,7 @@ record NodePort(LiveWorld world, String node) {
     if (stage.engine(node).isPresent() || !stage.runs(node)) {
       return CompletableFuture.completedFuture(engine(stage));
     }
-    return stage.sleep(POLL_NANOS).thenCompose(slept -> whenAwake(stage));
+    return stage.sleep(POLL_NANOS).thenCompose(_ -> whenAwake(stage));
   }
 
   /**
@@ -43,7 +43,7 @@ record NodePort(LiveWorld world, String node) {
   /** Calls the node's daemon on the world's thread, as soon as it is not paused. */
   <T> CompletableFuture<T> awaitDaemon(Function<Dockerd, CompletableFuture<T>> operation) {
     return world.enterAsync(
-        stage -> whenAwake(stage).thenCompose(engine -> operation.apply(daemon(stage))));
+        stage -> whenAwake(stage).thenCompose(_ -> operation.apply(daemon(stage))));
   }
 
   /** Returns the node's daemon, under the same conditions as {@link #engine}. */

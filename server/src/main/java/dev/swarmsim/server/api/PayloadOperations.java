@@ -63,11 +63,11 @@ record PayloadOperations<T, S>(
     return find(call)
         .thenCompose(
             found -> call.await(daemon -> backend.apply(daemon).update(found, version, spec)))
-        .thenApply(done -> Responses.done());
+        .thenApply(_ -> Responses.done());
   }
 
   private CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.await(daemon -> backend.apply(daemon).remove(call.argument()))
-        .thenApply(done -> Responses.noContent());
+        .thenApply(_ -> Responses.noContent());
   }
 }

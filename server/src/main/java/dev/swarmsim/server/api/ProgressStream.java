@@ -26,10 +26,10 @@ record ProgressStream(HttpResponse.BodyWriter writer) implements Consumer<ImageP
           Responses.ignore(
               call.node()
                   .world()
-                  .enterAsync(stage ->
+                  .enterAsync(_ ->
                       CompletableFuture.completedFuture(stream)
                           .thenCompose(operation::apply)
-                          .handle((result, failure) -> {
+                          .handle((_, failure) -> {
                             if (failure != null) {
                               stream.fail(
                                   failure instanceof CompletionException

@@ -65,7 +65,7 @@ final class ServiceOperations {
                           call.login().attachTo(update.spec(), update.service().getSpec()),
                           rollback));
             })
-        .thenApply(done -> Responses.ok(Collections.singletonMap("Warnings", null)));
+        .thenApply(_ -> Responses.ok(Collections.singletonMap("Warnings", null)));
   }
 
   /** A service and its new spec. */
@@ -80,6 +80,6 @@ final class ServiceOperations {
 
   private static CompletableFuture<HttpResponse> remove(EngineCall call) {
     return call.await(daemon -> daemon.services().remove(call.argument()))
-        .thenApply(done -> Responses.done());
+        .thenApply(_ -> Responses.done());
   }
 }

@@ -39,8 +39,7 @@ final class SwarmOperations {
                 .swarm()
                 .init(request, SwarmBodies.listenAddress(body), SwarmBodies.dataPathAddress(body)))
         // Clients expect to use the node as soon as they have the response.
-        .thenCompose(
-            id -> call.await(daemon -> daemon.swarm().awaitReady(id)).thenApply(ready -> id))
+        .thenCompose(id -> call.await(daemon -> daemon.swarm().awaitReady(id)).thenApply(_ -> id))
         .thenApply(Responses::ok);
   }
 
@@ -50,12 +49,12 @@ final class SwarmOperations {
     String dataPath = SwarmBodies.dataPathAddress(call.body());
     return call.node()
         .await(engine -> engine.swarmJoin(request, advertised, dataPath))
-        .thenApply(role -> Responses.done());
+        .thenApply(_ -> Responses.done());
   }
 
   private static CompletableFuture<HttpResponse> unlock(EngineCall call) {
     String key = SwarmBodies.unlockKey(call.body());
-    return call.node().await(engine -> engine.swarmUnlock(key)).thenApply(done -> Responses.done());
+    return call.node().await(engine -> engine.swarmUnlock(key)).thenApply(_ -> Responses.done());
   }
 
   private static CompletableFuture<HttpResponse> unlockKey(EngineCall call) {
@@ -65,9 +64,7 @@ final class SwarmOperations {
 
   private static CompletableFuture<HttpResponse> leave(EngineCall call) {
     boolean force = call.request().flag("force");
-    return call.node()
-        .await(engine -> engine.swarmLeave(force))
-        .thenApply(done -> Responses.done());
+    return call.node().await(engine -> engine.swarmLeave(force)).thenApply(_ -> Responses.done());
   }
 
   private static CompletableFuture<HttpResponse> update(EngineCall call) {
@@ -83,7 +80,7 @@ final class SwarmOperations {
             .setRotateManagerToken(call.request().flag("rotateManagerToken"))
             .setRotateUnlockKey(call.request().flag("rotateManagerUnlockKey"));
     return call.await(daemon -> daemon.swarm().inspect())
-        .thenCompose(known -> call.await(daemon -> daemon.swarm().update(update.build())))
-        .thenApply(done -> Responses.done());
+        .thenCompose(_ -> call.await(daemon -> daemon.swarm().update(update.build())))
+        .thenApply(_ -> Responses.done());
   }
 }

@@ -104,7 +104,7 @@ final class SystemOperations {
           long now = stage.nowNanos();
           return Responses.ok(
               new JsonObject()
-                  .put("LayersSize", usage.layerBytes(image -> true))
+                  .put("LayersSize", usage.layerBytes(_ -> true))
                   .put(
                       "Images",
                       usage.images().stream()

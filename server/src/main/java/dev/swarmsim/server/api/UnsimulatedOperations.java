@@ -11,7 +11,7 @@ final class UnsimulatedOperations {
     routes.addUnsimulated(
         "POST",
         "/session",
-        call -> {
+        _ -> {
           throw ContainerErrors.noBuildKit();
         });
     reject(
@@ -23,7 +23,7 @@ final class UnsimulatedOperations {
     routes.addUnsimulated(
         method,
         path,
-        call -> {
+        _ -> {
           throw ContainerErrors.unsimulated(what, instead);
         });
   }

@@ -232,7 +232,7 @@ final class Classroom implements AutoCloseable {
     List<Seat> all = seats();
     CompletableFuture.allOf(
             all.stream().map(seat -> seat.swarm().markTime()).toArray(CompletableFuture<?>[]::new))
-        .exceptionally(failed -> null)
+        .exceptionally(_ -> null)
         .completeOnTimeout(null, MARK_SECONDS, TimeUnit.SECONDS)
         .join();
     all.forEach(Seat::close);

@@ -268,7 +268,7 @@ final class Guesses {
   }
 
   private SortedMap<Integer, Guess> at(Question question) {
-    return guesses.computeIfAbsent(question.stepKey(), step -> new TreeMap<>());
+    return guesses.computeIfAbsent(question.stepKey(), _ -> new TreeMap<>());
   }
 
   private static String key(int seat, Question question) {

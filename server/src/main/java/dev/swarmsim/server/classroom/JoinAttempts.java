@@ -36,7 +36,7 @@ final class JoinAttempts {
     byte[] address = client.getAddress();
     String key = HexFormat.of().formatHex(address, 0, Math.min(address.length, PREFIX_BYTES));
     TokenBucket bucket =
-        buckets.computeIfAbsent(key, first -> new TokenBucket(BURST, PER_SECOND, clock));
+        buckets.computeIfAbsent(key, _ -> new TokenBucket(BURST, PER_SECOND, clock));
     buckets.putLast(key, bucket);
     if (buckets.size() > MAX_ADDRESSES) {
       buckets.pollFirstEntry();

@@ -38,7 +38,7 @@ final class LessonGate {
     // On the world's thread, so that the lesson cannot move between the test and the request.
     return world
         .live()
-        .enterAsync(stage ->
+        .enterAsync(_ ->
             world
                 .live()
                 .lesson()
@@ -92,7 +92,7 @@ final class LessonGate {
     query.put("n", List.of(waiting.get().toString()));
     return routes
         .handle(new HttpRequest("POST", GUESS, query, Map.of(), ""))
-        .thenCompose(passed -> routes.handle(request));
+        .thenCompose(_ -> routes.handle(request));
   }
 
   private static HttpResponse withHeld(HttpResponse response, int option) {

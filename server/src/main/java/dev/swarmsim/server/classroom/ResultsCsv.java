@@ -43,7 +43,7 @@ final class ResultsCsv {
     for (Guesses.Result result : results) {
       steps.putIfAbsent(result.question().stepKey(), result.question());
       bySeat
-          .computeIfAbsent(result.seat(), seat -> new HashMap<>())
+          .computeIfAbsent(result.seat(), _ -> new HashMap<>())
           .put(result.question().stepKey(), result);
     }
     var csv = new StringBuilder(BYTE_ORDER_MARK).append(line(header(steps.values())));

@@ -32,7 +32,7 @@ final class SeatOverview {
     }
     return live.get()
         .enter(stage -> summary(live.get(), stage))
-        .exceptionally(failure -> status("bad", "Stopped"))
+        .exceptionally(_ -> status("bad", "Stopped"))
         .completeOnTimeout(status("none", "Busy"), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
   }
 

@@ -239,7 +239,7 @@ final class SeatSwarm {
     pending.add(entry);
     var _ =
         built
-            .thenCompose(done ->
+            .thenCompose(_ ->
                 running
                     .map(now -> route(now, request))
                     .orElseGet(() -> CompletableFuture.completedFuture(stopped())))
@@ -250,7 +250,7 @@ final class SeatSwarm {
                 response.completeExceptionally(failure);
               }
             });
-    return response.whenComplete((result, failure) -> pending.remove(entry));
+    return response.whenComplete((_, _) -> pending.remove(entry));
   }
 
   private CompletableFuture<HttpResponse> route(Running now, HttpRequest request) {
@@ -265,7 +265,7 @@ final class SeatSwarm {
       response = now.routes().handle(request);
     }
     return SeatLimits.changesBranches(request)
-        ? response.whenComplete((result, failure) -> stored.save(branches))
+        ? response.whenComplete((_, _) -> stored.save(branches))
         : response;
   }
 
@@ -276,7 +276,7 @@ final class SeatSwarm {
     for (LiveWorld live : worlds()) {
       // On the world's thread, so that it follows the student's earlier requests.
       var _ =
-          live.enterAsync(stage -> {
+          live.enterAsync(_ -> {
             if (pause && live.speed() > 0) {
               held.add(live);
               return live.pause();
@@ -310,7 +310,7 @@ final class SeatSwarm {
   /** Returns all branches that run faster than real time to real time. */
   void slowDown() {
     for (LiveWorld live : worlds()) {
-      var _ = live.enterAsync(stage -> live.speed(Math.min(1, live.speed())));
+      var _ = live.enterAsync(_ -> live.speed(Math.min(1, live.speed())));
     }
   }
 

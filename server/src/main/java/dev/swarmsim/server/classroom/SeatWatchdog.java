@@ -71,7 +71,7 @@ final class SeatWatchdog {
     ending.removeIf(thread -> !thread.isAlive());
     usages.keySet().retainAll(Set.copyOf(swarms));
     for (SeatSwarm swarm : swarms) {
-      SwarmUsage usage = usages.computeIfAbsent(swarm, unknown -> new SwarmUsage());
+      SwarmUsage usage = usages.computeIfAbsent(swarm, _ -> new SwarmUsage());
       double seconds = usage.measure(swarm.threads());
       if (!usage.running.take(seconds)) {
         swarm.stop("it used too much processor time");

@@ -60,7 +60,7 @@ final class TeacherRoutes implements HttpHandler {
       return classroom.seat(seat.get().number()).handle(seat.get().inner(request));
     }
     if (request.method().equals("POST") && path.equals("/copy")) {
-      return classroom.copyTeachersSwarm().thenApply(done -> DONE);
+      return classroom.copyTeachersSwarm().thenApply(_ -> DONE);
     }
     if (request.method().equals("POST")) {
       change(path, request);
@@ -132,7 +132,7 @@ final class TeacherRoutes implements HttpHandler {
             .map(Seat::overview)
             .toList();
     return CompletableFuture.allOf(seats.toArray(CompletableFuture<?>[]::new))
-        .thenApply(done ->
+        .thenApply(_ ->
             HttpResponse.json(
                 200,
                 Json.compact(

@@ -32,7 +32,7 @@ final class TeachersCopy {
   static CompletableFuture<StartingPoint> of(SessionWorld world, ClassStore store) {
     return world
         .live()
-        .enterAsync(stage ->
+        .enterAsync(_ ->
             SessionCopy.of(world)
                 .thenApply(copy -> {
                   Optional<Lesson> lesson = world.live().lesson().map(LessonPlay::lesson);

@@ -158,21 +158,19 @@ public final class ClientNetwork {
         yield CompletableFuture.completedFuture(HttpResponse.hangUp());
       }
       case LOSE_RESPONSE ->
-          node.handle(request).thenRun(listener::fired).thenApply(lost -> HttpResponse.hangUp());
+          node.handle(request).thenRun(listener::fired).thenApply(_ -> HttpResponse.hangUp());
       case WITHHOLD_RESPONSE ->
-          node.handle(request)
-              .thenRun(listener::fired)
-              .thenCompose(lost -> new CompletableFuture<>());
+          node.handle(request).thenRun(listener::fired).thenCompose(_ -> new CompletableFuture<>());
       case CONFLICT ->
           api.touch(request, node)
-              .thenComposeAsync(touched -> deliver.get(), ApiDialect.AFTERWARDS)
+              .thenComposeAsync(_ -> deliver.get(), ApiDialect.AFTERWARDS)
               .thenApply(firedIf(api::isConflict, listener));
       case LOSE_QUORUM, NO_QUORUM ->
           (fault.get() == ClientFault.LOSE_QUORUM
                   ? outage.blockAcknowledgements()
                   : outage.removeLeader())
               .thenApply(firedIf(Boolean::booleanValue, listener))
-              .thenCompose(separated -> deliver.get());
+              .thenCompose(_ -> deliver.get());
       default -> throw new IllegalArgumentException(fault.get() + " hits only streams");
     };
   }

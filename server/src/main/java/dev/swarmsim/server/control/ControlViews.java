@@ -84,8 +84,7 @@ final class ControlViews implements HttpHandler {
       }
       case "/repair" -> world.enter(ControlViews::repair);
       case "/task" ->
-          world.enter(
-              stage -> json(Json.compact(world.task().map(LiveTask::json).orElse(Map.of()))));
+          world.enter(_ -> json(Json.compact(world.task().map(LiveTask::json).orElse(Map.of()))));
       case TerminalRoutes.PATH -> new TerminalRoutes(world).show(request);
       case "/reasons" -> world.enter(stage -> reasons(stage, request.parameter("of").orElse("")));
       case "/metrics" -> world.enter(this::metrics);
@@ -121,7 +120,7 @@ final class ControlViews implements HttpHandler {
         .orElseGet(() ->
             world
                 .enter(stage -> fresh(links).orElseGet(() -> render(stage, links)))
-                .exceptionally(failure -> json(failed())));
+                .exceptionally(_ -> json(failed())));
   }
 
   private Optional<HttpResponse> fresh(LiveState.Links links) {

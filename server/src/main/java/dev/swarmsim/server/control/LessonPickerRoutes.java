@@ -107,7 +107,7 @@ public final class LessonPickerRoutes implements HttpHandler {
             lesson.name(),
             lesson.scenario(),
             Optional.empty(),
-            (live, control) -> new SimulationControlApi(live, lesson.scenario().cluster(), parser),
+            (live, _) -> new SimulationControlApi(live, lesson.scenario().cluster(), parser),
             world ->
                 moves.ifPresentOrElse(
                     made -> LessonSessions.resume(world, lesson, made),

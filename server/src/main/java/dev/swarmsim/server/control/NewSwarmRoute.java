@@ -65,8 +65,8 @@ final class NewSwarmRoute implements HttpHandler {
             label(scenario.orchestrator()),
             scenario,
             Optional.empty(),
-            (live, control) -> new SimulationControlApi(live, scenario.cluster(), reader),
-            world -> {});
+            (live, _) -> new SimulationControlApi(live, scenario.cluster(), reader),
+            _ -> {});
     return HttpResponse.json(200, Json.compact(DiagramFeed.json(branch)));
   }
 

@@ -103,7 +103,7 @@ final class ScenarioRoute implements HttpHandler {
             LABEL + played.name(),
             played,
             Optional.of(file.beginsNanos()),
-            (live, control) -> new SimulationControlApi(live, played.cluster(), parser),
+            (live, _) -> new SimulationControlApi(live, played.cluster(), parser),
             world -> {
               if (paused) {
                 world.pauseBeforeStart();

@@ -118,10 +118,9 @@ public final class SimulationControlApi implements HttpHandler {
           world.enterAsync(stage ->
               new TerminalRoutes(world)
                   .run(stage, node(request, stage, firstServer(stage)), request));
-      case "POST /pause" -> world.pause().thenApply(done -> text(200, "time stands still"));
-      case "POST /resume" -> world.resume().thenApply(done -> text(200, speed()));
-      case "POST /speed" ->
-          world.speed(number(request, "to")).thenApply(done -> text(200, speed()));
+      case "POST /pause" -> world.pause().thenApply(_ -> text(200, "time stands still"));
+      case "POST /resume" -> world.resume().thenApply(_ -> text(200, speed()));
+      case "POST /speed" -> world.speed(number(request, "to")).thenApply(_ -> text(200, speed()));
       case "POST /skip" -> skip(request);
       default -> CompletableFuture.completedFuture(text(404, "page not found"));
     };
@@ -148,7 +147,7 @@ public final class SimulationControlApi implements HttpHandler {
 
   private CompletableFuture<HttpResponse> skip(HttpRequest request) {
     if (request.parameter("to").filter("next"::equals).isPresent()) {
-      return world.skipToNext().thenApply(now -> text(200, "one moment on"));
+      return world.skipToNext().thenApply(_ -> text(200, "one moment on"));
     }
     if (request.parameter("to").filter("change"::equals).isPresent()) {
       return world
@@ -171,7 +170,7 @@ public final class SimulationControlApi implements HttpHandler {
     if (nanos < 0 || nanos > MAX_SKIP_NANOS) {
       throw new IllegalArgumentException("the time to skip must be between 0s and 24h");
     }
-    return world.skip(nanos).thenApply(done -> text(200, Durations.format(nanos) + " on"));
+    return world.skip(nanos).thenApply(_ -> text(200, Durations.format(nanos) + " on"));
   }
 
   private CompletableFuture<HttpResponse> step(String body) {

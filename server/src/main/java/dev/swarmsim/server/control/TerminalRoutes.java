@@ -53,7 +53,7 @@ public final class TerminalRoutes {
           json(result(2, "", error, node).put("incomplete", true)));
     }
     // In a lesson about both orchestrators, docker means the swarm.
-    Optional<LessonStages> both = bothStages().filter(stages -> text.strip().startsWith("docker "));
+    Optional<LessonStages> both = bothStages().filter(_ -> text.strip().startsWith("docker "));
     WorldStage stage = both.flatMap(LessonStages::swarm).orElse(own);
     DiagramRecorder recorder = both.flatMap(LessonStages::swarmDrawing).orElse(world.recorder());
     var observer = new Observer(recorder, request.flag(LineOutcome.PARAMETER));

@@ -14,7 +14,7 @@ final class ChunkedWriter implements HttpResponse.BodyWriter {
   private final SendQueue queue;
   private final Runnable afterEnd;
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
-  private final ChannelFutureListener onClose = closed -> finished.complete(null);
+  private final ChannelFutureListener onClose = _ -> finished.complete(null);
 
   /**
    * Creates a writer for one response.

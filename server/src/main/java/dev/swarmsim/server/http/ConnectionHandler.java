@@ -95,7 +95,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     var _ =
         handler
             .handle(read)
-            .whenComplete((response, failure) -> free.run())
+            .whenComplete((_, _) -> free.run())
             .exceptionally(failure -> error(500, String.valueOf(failure.getMessage())))
             .thenAccept(
                 response -> context.executor().execute(() -> respond(context, response, framing)));
@@ -122,7 +122,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<FullHttpReques
     request.headers().forEach(h -> headers.put(h.getKey().toLowerCase(Locale.ROOT), h.getValue()));
     // Kubernetes repeats this header for each group.
     headers.computeIfPresent(
-        "impersonate-group", (name, last) -> String.join("\n", request.headers().getAll(name)));
+        "impersonate-group", (name, _) -> String.join("\n", request.headers().getAll(name)));
     return new HttpRequest(
         request.method().name(),
         decoder.path(),

@@ -105,7 +105,7 @@ public final class HttpServer implements AutoCloseable {
    */
   public HttpListener openWithOptionalTls(InetSocketAddress address, HttpHandler handler)
       throws IOException {
-    return open(address, Optional.of(channel -> new OptionalTls()), handler, true);
+    return open(address, Optional.of(_ -> new OptionalTls()), handler, true);
   }
 
   private HttpListener open(

@@ -89,7 +89,7 @@ final class RawInput extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   private void deliver(HttpResponse.InputListener subscriber, Optional<String> text) {
-    var _ = subscriber.receive(text).whenComplete((used, failure) -> count(-length(text)));
+    var _ = subscriber.receive(text).whenComplete((_, _) -> count(-length(text)));
   }
 
   private static int length(Optional<String> text) {

@@ -51,6 +51,6 @@ final class RawWriter implements HttpResponse.BodyWriter {
 
   @Override
   public void onClose(Runnable action) {
-    var _ = channel.closeFuture().addListener(closed -> action.run());
+    var _ = channel.closeFuture().addListener(_ -> action.run());
   }
 }

@@ -79,7 +79,7 @@ final class SendBudget {
   private synchronized void release(Hold hold) {
     if (holds.remove(hold)) {
       boolean last =
-          holders.compute(hold.data, (data, count) -> count == 1 ? null : count - 1) == null;
+          holders.compute(hold.data, (_, count) -> count == 1 ? null : count - 1) == null;
       heldBytes -= OVERHEAD_BYTES + (last ? hold.bytes : 0);
     }
   }

@@ -32,7 +32,7 @@ final class SendQueue {
   private final AtomicLong bufferedBytes = new AtomicLong();
   private final AtomicBoolean ended = new AtomicBoolean();
   private final AtomicBoolean scheduled = new AtomicBoolean();
-  private final ChannelFutureListener onClose = closed -> send();
+  private final ChannelFutureListener onClose = _ -> send();
 
   // The rest is confined to the connection's thread.
   private ByteBuf chunk = Unpooled.EMPTY_BUFFER;
@@ -133,7 +133,7 @@ final class SendQueue {
       if (writing) {
         Runnable release = budget.hold(channel, write, bytes);
         var _ =
-            write.addListener(written -> {
+            write.addListener(_ -> {
               release.run();
               writing = false;
               send();

@@ -10,7 +10,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Uploads {
   /** Selects no request. */
-  Uploads NONE = head -> Optional.empty();
+  Uploads NONE = _ -> Optional.empty();
 
   /** Maximum size of such a body; status 413 if exceeded. */
   long MAX_BYTES = 4L << 30;

@@ -75,7 +75,7 @@ final class JournalRewrite {
         boolean isBinary = String.valueOf(fields.get("headers")).contains("protobuf");
         for (String name :
             isBinary ? List.<String>of() : List.of("scenario", "body", "text", "step")) {
-          fields.computeIfPresent(name, (same, text) -> known.in(text.toString()));
+          fields.computeIfPresent(name, (_, text) -> known.in(text.toString()));
         }
         out.write(Checksum.seal(Json.compact(fields)) + "\n");
       }

@@ -95,8 +95,8 @@ final class JournalSecrets {
     HttpRequest request = RegistryCredentials.recordable(sent, secrets::password);
     var query = new TreeMap<>(request.query());
     query.computeIfPresent(
-        "buildargs", (name, all) -> all.stream().map(this::buildArguments).toList());
-    query.computeIfPresent("command", (name, all) -> all.stream().map(this::input).toList());
+        "buildargs", (_, all) -> all.stream().map(this::buildArguments).toList());
+    query.computeIfPresent("command", (_, all) -> all.stream().map(this::input).toList());
     var headers = new TreeMap<>(request.headers());
 
     String body = request.body();

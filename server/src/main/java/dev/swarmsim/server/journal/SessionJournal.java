@@ -370,7 +370,7 @@ public final class SessionJournal implements StoredJournal {
           end(stage);
           return true;
         })
-        .exceptionally(failed -> false)
+        .exceptionally(_ -> false)
         .completeOnTimeout(false, 1, TimeUnit.SECONDS)
         .join();
   }

@@ -76,7 +76,7 @@ final class Discovery {
     Supplier<String> document =
         () -> OpenApi.of(at(root), schemas, KubeletProcess.VERSION).toString();
     return schemas.isEmpty()
-        ? DOCUMENTS.computeIfAbsent(root, known -> document.get())
+        ? DOCUMENTS.computeIfAbsent(root, _ -> document.get())
         : document.get();
   }
 
@@ -112,8 +112,7 @@ final class Discovery {
               : HttpResponse.json(
                   200,
                   DOCUMENTS.computeIfAbsent(
-                      path,
-                      known -> OpenApi.version2(BUILT_IN, KubeletProcess.VERSION).toString())));
+                      path, _ -> OpenApi.version2(BUILT_IN, KubeletProcess.VERSION).toString())));
     } else if (path.startsWith(OPEN_API + "/")
         && !at(path.substring(OPEN_API.length())).isEmpty()) {
       return Optional.of(HttpResponse.json(200, openApi(path.substring(OPEN_API.length()))));

@@ -69,7 +69,7 @@ public final class KubeApi implements HttpHandler {
           cluster
               .node(node)
               .apiServer()
-              .filter(process -> cluster.reachesApi(PacketFilters.OUTSIDE, node))
+              .filter(_ -> cluster.reachesApi(PacketFilters.OUTSIDE, node))
               .ifPresentOrElse(
                   process -> {
                     var _ = response.thenRun(process.onExit(hangUp));

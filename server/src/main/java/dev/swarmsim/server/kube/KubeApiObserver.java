@@ -283,7 +283,7 @@ public final class KubeApiObserver implements ApiObserver {
           rest.edit(
               "data",
               data ->
-                  data.mapValues((key, value) ->
+                  data.mapValues((key, _) ->
                       new String(
                           Base64.getMimeDecoder().decode(data.value(key)),
                           StandardCharsets.ISO_8859_1)));

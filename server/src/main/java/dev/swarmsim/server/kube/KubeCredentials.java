@@ -55,7 +55,7 @@ public record KubeCredentials(HttpHandler next) implements HttpHandler {
         protocol.find()
             ? decoded(protocol.group(1))
             : headers.getOrDefault("authorization", "").replaceFirst("(?i)^bearer +", "");
-    headers.computeIfPresent(PROTOCOLS, (name, all) -> protocol.replaceAll(""));
+    headers.computeIfPresent(PROTOCOLS, (_, _) -> protocol.replaceAll(""));
     headers.remove("authorization");
     headers.remove(ACKNOWLEDGED);
     claims(token).ifPresent(claims -> headers.put(CLAIMS, claims));

@@ -52,7 +52,7 @@ public final class KubeDialect implements ApiDialect {
   public CompletableFuture<?> touch(HttpRequest write, HttpHandler node) {
     String path = ResourcePath.withoutSubresource(write.path());
     return node.handle(label(path, "\"true\""))
-        .thenComposeAsync(added -> node.handle(label(path, "null")), AFTERWARDS);
+        .thenComposeAsync(_ -> node.handle(label(path, "null")), AFTERWARDS);
   }
 
   private static HttpRequest label(String path, String json) {

@@ -113,7 +113,7 @@ public final class KubeTranslator {
     if (succeeded) {
       headers.put(KubeCredentials.ACKNOWLEDGED, "true");
       query.remove("timeout");
-      query.computeIfPresent("fieldValidation", (name, given) -> List.of("Ignore"));
+      query.computeIfPresent("fieldValidation", (_, _) -> List.of("Ignore"));
       if (headers.getOrDefault("content-type", "").contains("apply-patch")) {
         query.put("force", List.of("true"));
       }

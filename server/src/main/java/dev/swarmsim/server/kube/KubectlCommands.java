@@ -54,15 +54,15 @@ public final class KubectlCommands implements ClientCommands {
       ResourcePath path = ResourcePath.of(http.path(), new Discovery(cluster.objects()));
       // A WebSocket begins with GET.
       if (STREAMS.containsKey(path.subresource())) {
-        return response -> ClientCommand.omitting(STREAMS.get(path.subresource()));
+        return _ -> ClientCommand.omitting(STREAMS.get(path.subresource()));
       }
       if (reads || ResourceName.REVIEWS.contains(path.resource())) {
-        return response -> ClientCommand.NONE;
+        return _ -> ClientCommand.NONE;
       }
       ApiKind kind = path.kind().orElseThrow(ApiError::noSuchResource);
       return translateWrite(path, RequestBodies.read(http, path, kind));
     } catch (ApiError invalid) {
-      return response ->
+      return _ ->
           reads
               ? ClientCommand.NONE
               : ClientCommand.omitting("a rejected request to " + http.path());
@@ -73,11 +73,11 @@ public final class KubectlCommands implements ClientCommands {
       ResourcePath path, ApiRequest request) {
     var write = new KubeWrite(path, request, cluster.objects(), mask);
     if (write.deletes() && !write.deleteOptions().texts("dryRun").isEmpty()) {
-      return response -> ClientCommand.NONE;
+      return _ -> ClientCommand.NONE;
     }
     Optional<String> omission = write.omission();
     if (omission.isPresent()) {
-      return response -> ClientCommand.omitting(omission.get());
+      return _ -> ClientCommand.omitting(omission.get());
     }
     return response -> command(write, response);
   }

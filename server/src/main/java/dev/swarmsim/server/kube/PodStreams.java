@@ -154,16 +154,15 @@ final class PodStreams implements StreamProxy.Reader {
     Runnable cancel = process.onExit(client::end);
     client.onClose(() -> {
       cancel.run();
-      process.serve(server -> handle.close());
+      process.serve(_ -> handle.close());
     });
     client.onInput(message -> {
       // The byte 255 is no UTF-8, and arrives as the replacement character.
       message
           .filter(text -> text.startsWith("\0") || text.startsWith("\uFFFD"))
           .ifPresent(text ->
-              process.serve(server ->
-                  handle.input(
-                      Optional.of(text.substring(1)).filter(rest -> text.startsWith("\0")))));
+              process.serve(_ ->
+                  handle.input(Optional.of(text.substring(1)).filter(_ -> text.startsWith("\0")))));
       return CompletableFuture.completedFuture(null);
     });
     early.forEach(action -> action.accept(client));

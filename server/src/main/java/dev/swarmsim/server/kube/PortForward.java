@@ -49,7 +49,7 @@ record PortForward(ApiServerProcess process, Tree pod) implements SpdyTunnel.Tar
     var tunnel = new SpdyTunnel(client, this);
     client.onClose(process.onExit(client::end));
     client.onInput(input -> {
-      process.serve(server -> input.ifPresentOrElse(tunnel::received, client::end));
+      process.serve(_ -> input.ifPresentOrElse(tunnel::received, client::end));
       return CompletableFuture.completedFuture(null);
     });
   }

@@ -25,7 +25,7 @@ final class UnstoredKinds {
             "the kind %s; its guide to Kubernetes lists the kinds that it has"
                 .formatted(resource.kind()));
     if (verb == ApiRequest.Verb.LIST && http.flag("watch")) {
-      return new HttpResponse.Streamed(200, "application/json", writer -> {});
+      return new HttpResponse.Streamed(200, "application/json", _ -> {});
     } else if (verb == ApiRequest.Verb.LIST) {
       // Tools list many kinds, and must not fail. Only a request for a table gets a warning.
       Tree empty =

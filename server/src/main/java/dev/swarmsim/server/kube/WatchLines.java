@@ -30,6 +30,6 @@ final class WatchLines {
       ofLast.clear();
     }
     return ofLast.computeIfAbsent(
-        List.of(event.type(), format.variant(nowNanos)), first -> line(event, format, nowNanos));
+        List.of(event.type(), format.variant(nowNanos)), _ -> line(event, format, nowNanos));
   }
 }

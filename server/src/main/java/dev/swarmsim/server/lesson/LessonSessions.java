@@ -97,14 +97,14 @@ public final class LessonSessions {
     LiveWorld live = world.live();
     return switch (request.method() + " " + request.path()) {
       case "GET /lesson" ->
-          live.enter(stage ->
+          live.enter(_ ->
               HttpResponse.json(
                   200,
                   Json.compact(
                       live.lesson().map(play -> LessonJson.of(play).build()).orElse(Map.of()))));
       case "POST /lesson/skip" ->
           advanceWhile(live, play -> play.phase() == LessonPlay.Phase.RUNNING)
-              .thenApply(done -> HttpResponse.text(200, "ok\n"));
+              .thenApply(_ -> HttpResponse.text(200, "ok\n"));
       case "POST /lesson/choose", "POST /lesson/guess", "POST /lesson/do", "POST /lesson/next" ->
           world.endpoint("control").handle(request);
       case "POST /lesson/undo" -> rewind(branches, branch, Rewind.To.UNDO);
@@ -117,7 +117,7 @@ public final class LessonSessions {
   private static CompletableFuture<HttpResponse> rewind(
       Branches branches, Branches.Branch branch, Rewind.To to) {
     LiveWorld live = branch.world().live();
-    return live.enter(stage -> live.lesson().flatMap(play -> play.rewind(to)))
+    return live.enter(_ -> live.lesson().flatMap(play -> play.rewind(to)))
         .thenCompose(found ->
             found
                 .map(point ->
@@ -132,7 +132,7 @@ public final class LessonSessions {
 
   /** Advances time while a test holds, but for no longer than one action may take. */
   private static CompletableFuture<Void> advanceWhile(LiveWorld live, Predicate<LessonPlay> test) {
-    return live.enter(stage -> {
+    return live.enter(_ -> {
       for (long nanos = 0;
           nanos < LessonAction.MAX_NANOS && live.lesson().filter(test).isPresent();
           nanos += SLICE_NANOS) {

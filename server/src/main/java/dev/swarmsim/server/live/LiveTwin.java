@@ -53,7 +53,7 @@ public final class LiveTwin {
 
   private CompletableFuture<KubernetesComparison> comparisonAt(long nanos) {
     return world
-        .enter(stage ->
+        .enter(_ ->
             Optional.of(advanced()).filter(one -> one.nowNanos() >= nanos).map(Twin::comparison))
 
         // Leaves the world's turn, so that its clients are served between two slices.

@@ -245,7 +245,7 @@ public final class LiveWorld implements AutoCloseable {
    * @throws IllegalArgumentException if the speed is outside 0 to 10,000
    */
   public CompletableFuture<Void> speed(double speed) {
-    return enter(world -> {
+    return enter(_ -> {
       pacer.change(speed);
       return null;
     });

@@ -44,7 +44,7 @@ final class WorldLoop {
   private volatile boolean lockstep;
   private volatile boolean closed;
   private volatile Throwable failure;
-  private volatile Consumer<WorldStage> watcher = stage -> {};
+  private volatile Consumer<WorldStage> watcher = _ -> {};
 
   WorldLoop(WorldStage stage, Pacer pacer, WorldHost host) {
     this.stage = stage;

@@ -38,7 +38,7 @@ public final class RecordingSecrets {
 
   /** Creates an instance that hides the values of all private variables. */
   public RecordingSecrets() {
-    this(value -> true);
+    this(_ -> true);
   }
 
   /**
@@ -182,7 +182,7 @@ public final class RecordingSecrets {
           public Consumer<CommandClient.Result> commandBegan(
               String program, String node, String line) {
             if (program.equals(ScenarioCatalogue.SHELL)) {
-              return result -> {};
+              return _ -> {};
             }
             command(line, Map.of());
             stage
@@ -191,7 +191,7 @@ public final class RecordingSecrets {
                 .acting()
                 .ifPresent(typed -> typed.onRead((path, text) -> read(line, path, text)));
             running.add(line);
-            return result -> running.remove(line);
+            return _ -> running.remove(line);
           }
 
           @Override

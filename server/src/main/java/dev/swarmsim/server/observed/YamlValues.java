@@ -66,7 +66,7 @@ public final class YamlValues {
 
   /** Returns the text in which each value is the result of a function of its key and itself. */
   public String rewrite(BinaryOperator<String> change) {
-    return rewrite(value -> true, change);
+    return rewrite(_ -> true, change);
   }
 
   /** Like {@link #rewrite}, only for the mapping under a key. */

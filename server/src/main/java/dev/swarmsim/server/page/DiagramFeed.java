@@ -62,10 +62,10 @@ public final class DiagramFeed {
                         : live.recorder().changedAfter(after))
                     || seen.filter(known -> !known.equals(status(live))).isPresent(),
             Math.min(number(request, "wait"), MAX_WAIT_MILLIS))
-        .thenCompose(changed ->
-            live.enter(stage ->
-                (beside ? beside(world, after) : part(world, live.recorder(), after)).build()))
-        .exceptionally(failure ->
+        .thenCompose(_ ->
+            live.enter(
+                _ -> (beside ? beside(world, after) : part(world, live.recorder(), after)).build()))
+        .exceptionally(_ ->
             Map.of(
                 "failure",
                 live.failure() == null

@@ -79,7 +79,7 @@ final class OpenedParts {
 
   /** Restores a past step. The saved command stays: it has resolved targets and no secrets. */
   private void restorePast(Step written, FaultBegan run) {
-    Optional<String> id = written.id().filter(own -> written.when().isEmpty());
+    Optional<String> id = written.id().filter(_ -> written.when().isEmpty());
     for (int i = 0; i < steps.size(); i++) {
       Step saved = steps.get(i);
       Optional<Action> action = merged(saved.action(), run.action());

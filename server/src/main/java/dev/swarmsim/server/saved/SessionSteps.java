@@ -215,7 +215,7 @@ final class SessionSteps {
   Set<ScenarioSpec> roundings() {
     var roundings = new LinkedHashSet<ScenarioSpec>();
     for (long grainNanos : GRAINS_NANOS) {
-      rounded(grainNanos, step -> false).ifPresent(roundings::add);
+      rounded(grainNanos, _ -> false).ifPresent(roundings::add);
       // The time at which a process starts seeds its random timeouts.
       rounded(
               grainNanos,
@@ -230,7 +230,7 @@ final class SessionSteps {
 
   /** Returns the scenario with the times of the session. */
   ScenarioSpec exact() {
-    return rounded(1, step -> true).orElseThrow();
+    return rounded(1, _ -> true).orElseThrow();
   }
 
   /**

@@ -149,7 +149,7 @@ public final class Branches {
     return parent
         .world()
         .live()
-        .enter(stage ->
+        .enter(_ ->
             new BranchReplay(parent.world(), atNanos, Long.MAX_VALUE, BranchReplay.Purpose.BRANCH))
         .thenApplyAsync(replay -> buildChild(parent, atNanos, replay::into), this::runInBackground);
   }
@@ -166,7 +166,7 @@ public final class Branches {
     SessionWorld old = branch.world();
     long atNanos = nanos - old.cluster().beganNanos();
     return old.live()
-        .enter(stage -> new BranchReplay(old, atNanos, lastRequest, BranchReplay.Purpose.BRANCH))
+        .enter(_ -> new BranchReplay(old, atNanos, lastRequest, BranchReplay.Purpose.BRANCH))
         .thenApplyAsync(
             replay -> {
               Consumer<SessionWorld> setup =

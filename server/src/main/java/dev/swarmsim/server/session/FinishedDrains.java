@@ -20,7 +20,7 @@ final class FinishedDrains {
     for (Exchange exchange : exchanges) {
       Map<String, String> headers = exchange.call().request().headers();
       if ("kubectl drain".equals(headers.get("kubectl-command"))) {
-        runs.computeIfAbsent(headers.getOrDefault("kubectl-session", ""), run -> new ArrayList<>())
+        runs.computeIfAbsent(headers.getOrDefault("kubectl-session", ""), _ -> new ArrayList<>())
             .add(exchange);
       }
     }

@@ -155,14 +155,14 @@ final class JournalReplayer {
         exchanges.put(call.number(), new Exchange(call, Optional.empty()));
       } else if (line instanceof SessionLine.Response response) {
         exchanges.computeIfPresent(
-            response.number(), (number, sent) -> new Exchange(sent.call(), Optional.of(response)));
+            response.number(), (_, sent) -> new Exchange(sent.call(), Optional.of(response)));
       }
     }
     this.kubernetes =
         world
             .header()
             .kubernetes()
-            .map(settings ->
+            .map(_ ->
                 new KubeReplay(world, List.copyOf(exchanges.values()), comparison, this::ended));
   }
 
@@ -315,7 +315,7 @@ final class JournalReplayer {
   private HttpRequest translated(Exchange recorded) {
     HttpRequest request = translation.translate(recorded);
     return kubernetes
-        .filter(replay -> recorded.isControl())
+        .filter(_ -> recorded.isControl())
         .map(replay -> replay.renamed(request))
         .orElse(request);
   }

@@ -71,7 +71,7 @@ public final class RecordedNames {
       String place = call.endpoint() + " " + kind;
       String reference = object.group(2);
       if (object.group(3) == null && !isId(reference)) {
-        lookedUp.computeIfAbsent(place, any -> new TreeSet<>()).add(kind + " " + reference);
+        lookedUp.computeIfAbsent(place, _ -> new TreeSet<>()).add(kind + " " + reference);
       } else if (object.group(3) != null) {
         body.flatMap(fields -> text(fields, "Name"))
             .map(name -> kind + " " + name)

@@ -50,7 +50,7 @@ public final class RecordingHandler implements HttpHandler {
           });
         })
         // A failed or closed world rejects the task; let the handler format the error.
-        .exceptionallyCompose(rejected -> delegate.handle(request));
+        .exceptionallyCompose(_ -> delegate.handle(request));
   }
 
   private HttpResponse streamed(long number, HttpRequest request, HttpResponse response) {

@@ -86,7 +86,7 @@ final class RecordingWriter implements HttpResponse.BodyWriter {
         world.enterAsync(stage -> {
           journal.sent(number, stage, text);
           demandTime();
-          return listener.receive(text).thenApply(used -> null);
+          return listener.receive(text).thenApply(_ -> null);
         }));
   }
 

@@ -101,7 +101,7 @@ public final class RegistryCredentials {
     if (!request.path().startsWith("/v2/")) {
       headers.remove("authorization");
     }
-    headers.computeIfPresent("authorization", (name, value) -> basic(value, passwords));
+    headers.computeIfPresent("authorization", (_, value) -> basic(value, passwords));
     RegistryLogin login = forImage(request);
     if (!login.isAnonymous() && (login.server().isLocal() || request.path().endsWith("/push"))) {
       headers.put(AUTH, encode(json(login, passwords)));

@@ -43,7 +43,7 @@ final class RequestTranslator {
     for (SessionLine line : lines) {
       if (line instanceof SessionLine.Call call) {
         for (String id : ObjectNames.ids(call.request())) {
-          recorded.computeIfAbsent(id.hashCode(), hash -> new TreeSet<>()).add(id);
+          recorded.computeIfAbsent(id.hashCode(), _ -> new TreeSet<>()).add(id);
         }
       }
     }

@@ -113,7 +113,7 @@ final class ResponseDifferences {
   /** Returns the differences, followed by the requests that got no response. */
   List<String> linesAtTheEnd(WorldStage stage) {
     var all = new ArrayList<>(differences);
-    open.forEach((number, recorded) -> {
+    open.forEach((_, recorded) -> {
       SessionLine.Response expected = recorded.response().orElseThrow();
       all.add(
           "%s\n  recorded:  %s %s\n  now:       no response by %s"

@@ -58,19 +58,19 @@ public final class EngineCommands implements ClientCommands {
       String node, HttpRequest request) {
     String path = request.path().replaceFirst("^/v[0-9.]+/", "/");
     if (path.contains("/attach") && request.flag("stdin")) {
-      return response -> ClientCommand.omitting("the standard input of a container");
+      return _ -> ClientCommand.omitting("the standard input of a container");
     }
     if (!request.method().matches("POST|PUT|DELETE") || NO_WRITE.matcher(path).matches()) {
-      return response -> ClientCommand.NONE;
+      return _ -> ClientCommand.NONE;
     }
     Matcher route = ROUTE.matcher(request.method().equals("DELETE") ? path + "/removal" : path);
     if (!route.matches()) {
-      return response -> ClientCommand.omitting(OMITTED.getOrDefault(path, "a request to " + path));
+      return _ -> ClientCommand.omitting(OMITTED.getOrDefault(path, "a request to " + path));
     }
     String kind = route.group(1);
     String action = route.group(3);
     if (kind.equals("exec")) {
-      return response -> ClientCommand.omitting("an exec in a container");
+      return _ -> ClientCommand.omitting("an exec in a container");
     }
     if (action.equals("create")) {
       return response -> {

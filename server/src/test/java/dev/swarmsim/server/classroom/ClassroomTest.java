@@ -309,7 +309,7 @@ class ClassroomTest {
         name,
         new SessionHeader(scenario.seed(), 0, 1, false, new Build("test", "", ""), text),
         scenario,
-        world -> {});
+        _ -> {});
   }
 
   private ClassClient join() {

@@ -59,7 +59,7 @@ record TestClass(ClassroomServer server, ClassStore store) implements AutoClosea
             false,
             new Build("test", "", ""),
             ScenarioWriter.write(lesson.scenario()));
-    var plain = new StartingPoint("swarm", "No lesson", header, lesson.scenario(), world -> {});
+    var plain = new StartingPoint("swarm", "No lesson", header, lesson.scenario(), _ -> {});
     try {
       return new TestClass(
           new ClassroomServer(

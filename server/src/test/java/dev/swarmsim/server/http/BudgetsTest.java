@@ -54,7 +54,7 @@ class BudgetsTest {
     var computed = new AtomicInteger();
     client.queue.addAll(() ->
         IntStream.range(0, 100)
-            .mapToObj(i -> {
+            .mapToObj(_ -> {
               computed.incrementAndGet();
               return new byte[1000];
             })
@@ -112,7 +112,7 @@ class BudgetsTest {
             counter,
             new HttpObjectAggregator(1 << 20),
             new ConnectionHandler(
-                request -> handled,
+                _ -> handled,
                 Limits.DEFAULT,
                 new RequestTimeout(1000),
                 new EncodedBodies(),

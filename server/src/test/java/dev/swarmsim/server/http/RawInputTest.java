@@ -28,7 +28,7 @@ class RawInputTest {
   @Test
   void readingPausesWhileTheBufferIsFull() {
     Queue<CompletableFuture<Void>> unused = new ArrayDeque<>();
-    incoming.subscribe(text -> {
+    incoming.subscribe(_ -> {
       var used = new CompletableFuture<Void>();
       unused.add(used);
       return used;

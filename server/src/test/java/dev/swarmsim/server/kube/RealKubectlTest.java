@@ -83,7 +83,7 @@ class RealKubectlTest {
     var urls = new LinkedHashMap<String, String>();
     for (String node : List.of("cp1", "cp2")) {
       var api = new KubeApi(world, node);
-      HttpHandler stepped = request -> world.enterAsync(same -> finish(api.handle(request)));
+      HttpHandler stepped = request -> world.enterAsync(_ -> finish(api.handle(request)));
       var confined = new RecordingHandler(node, stepped, world, Journal.NONE);
       urls.put(
           node,
@@ -149,7 +149,7 @@ class RealKubectlTest {
   void errorsWithoutAQuorumAreTheSame()
       throws IOException, InterruptedException, ScenarioException {
     Step crash = ScenarioRunner.reader().step(scenario.cluster(), "{crash: [m2, m3]}", "crash", 0);
-    world.enter(same -> stage.actStrictly(crash)).join();
+    world.enter(_ -> stage.actStrictly(crash)).join();
     compareLines("no-quorum", false);
   }
 
@@ -166,7 +166,7 @@ class RealKubectlTest {
   }
 
   private void startRecording(boolean quorum) {
-    recording = world.enter(same -> new KubectlRecording(stage.nowNanos(), quorum, store())).join();
+    recording = world.enter(_ -> new KubectlRecording(stage.nowNanos(), quorum, store())).join();
   }
 
   private RevisionStore store() {
@@ -217,11 +217,11 @@ class RealKubectlTest {
     var files = new ScenarioFiles(new TreeMap<>(), Optional.of(FILES));
     CommandClient.Result result =
         world
-            .enterAsync(same ->
+            .enterAsync(_ ->
                 finish(
                     KubeCluster.of(stage.cluster())
                         .software()
-                        .kubectl(files, (path, text) -> {})
+                        .kubectl(files, (_, _) -> {})
                         .run("cp1", line)))
             .join();
     return printed(result.exitCode(), result.stdout(), result.stderr());

@@ -96,7 +96,7 @@ class SavedPrivacyTest {
   private void send(String type, String path, String yaml) {
     String body =
         TreeJson.of(
-            ManifestYaml.read(Pattern.compile("%").matcher(yaml).replaceAll(any -> marker())));
+            ManifestYaml.read(Pattern.compile("%").matcher(yaml).replaceAll(_ -> marker())));
     var request =
         new HttpRequest(
             type.equals("json") ? "POST" : "PATCH",

@@ -41,7 +41,7 @@ final class TypedSession {
     long beginsNanos = new SplittableRandom(seed).nextLong(100, 100_000_000) * SECOND;
     var kubernetes =
         Optional.of(new SessionHeader.Kubernetes(true))
-            .filter(any -> scenario.orchestrator().has(Capability.KUBERNETES_API));
+            .filter(_ -> scenario.orchestrator().has(Capability.KUBERNETES_API));
     var header =
         new SessionHeader(
             seed, beginsNanos, 0, false, new Build("test", "1a2b3c4", "test"), text, kubernetes);

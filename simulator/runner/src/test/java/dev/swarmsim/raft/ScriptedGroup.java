@@ -30,7 +30,7 @@ final class ScriptedGroup {
   private final ArrayDeque<Envelope> network = new ArrayDeque<>();
   private final List<Violation> breaches = new ArrayList<>();
   private final Checks checks = new Checks(Checks.names(), breaches::add);
-  private Predicate<Envelope> lost = envelope -> false;
+  private Predicate<Envelope> lost = _ -> false;
   private long nowNanos;
 
   ScriptedGroup(int size, RaftMembers factory) {

@@ -189,7 +189,7 @@ public record KubeImporter(KubeImportOptions options, Optional<String> context)
       return Optional.of(FORBIDDEN);
     }
     return Optional.of("not served")
-        .filter(any ->
+        .filter(_ ->
             ended.error().contains("doesn't have a resource type")
                 || ended.error().contains("(NotFound)"));
   }

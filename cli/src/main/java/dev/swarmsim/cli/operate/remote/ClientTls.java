@@ -49,7 +49,7 @@ record ClientTls(
 
   private SSLSocketFactory factory() throws IOException {
     List<Path> files =
-        Stream.of(authority.filter(file -> verifies), certificate, key)
+        Stream.of(authority.filter(_ -> verifies), certificate, key)
             .flatMap(Optional::stream)
             .toList();
     for (Path file : files) {

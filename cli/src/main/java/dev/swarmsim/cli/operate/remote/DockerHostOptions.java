@@ -98,7 +98,7 @@ public final class DockerHostOptions {
     Optional<String> url = host.or(() -> variable(environment, "DOCKER_HOST"));
     String name =
         context
-            .or(() -> url.map(given -> DEFAULT_CONTEXT))
+            .or(() -> url.map(_ -> DEFAULT_CONTEXT))
             .or(() -> variable(environment, "DOCKER_CONTEXT"))
             .orElseGet(() ->
                 existing(directory.resolve("config.json"))

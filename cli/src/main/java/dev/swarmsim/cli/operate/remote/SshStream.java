@@ -60,7 +60,7 @@ final class SshStream implements EngineStream {
   private void readErrors() {
     try (BufferedReader errors = process.errorReader()) {
       lastError.complete(
-          errors.lines().filter(line -> !line.isBlank()).reduce("", (earlier, later) -> later));
+          errors.lines().filter(line -> !line.isBlank()).reduce("", (_, later) -> later));
     } catch (IOException | UncheckedIOException closed) {
       lastError.complete("");
     }

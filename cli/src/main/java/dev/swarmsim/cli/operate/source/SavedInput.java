@@ -205,7 +205,7 @@ public final class SavedInput implements AutoCloseable {
       if (ArchiveFiles.isArchive(in)) {
         ArchiveFiles.read(
             file,
-            (entry, modified, content) -> {
+            (entry, _, content) -> {
               countFile();
               verifyFound(name + "/" + entry, content);
               skipRest(content);

@@ -128,7 +128,7 @@ public record SwarmImporter(DockerHostOptions engine) implements Importer {
             .or(() ->
                 request
                     .earlier()
-                    .flatMap(named -> earlier(request))
+                    .flatMap(_ -> earlier(request))
                     .map(SwarmFile::hidden)
                     .filter(HiddenValues::canCompare))
             .orElseGet(request::newKey);

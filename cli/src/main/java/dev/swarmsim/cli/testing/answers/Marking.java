@@ -93,7 +93,7 @@ public final class Marking {
     // Flag a copied answer: two students never type at the same nanoseconds.
     rows.stream()
         .filter(other -> !lines(mark).isEmpty() && lines(other.mark()).equals(lines(mark)))
-        .filter(other -> lines(mark).getLast().atNanos() > exercise().startNanos())
+        .filter(_ -> lines(mark).getLast().atNanos() > exercise().startNanos())
         .findFirst()
         .ifPresent(other -> remarks.add("it has the same lines and times as " + other.place()));
     remarks.replaceAll(remark -> shortened(remark, MAX_REMARK_LENGTH));

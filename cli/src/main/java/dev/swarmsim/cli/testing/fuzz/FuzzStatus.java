@@ -24,7 +24,7 @@ final class FuzzStatus {
       ShardStatus.beside(file)
           .ifPresent(status ->
               campaigns
-                  .computeIfAbsent(status.plan().sibling(0), first -> new LinkedHashMap<>())
+                  .computeIfAbsent(status.plan().sibling(0), _ -> new LinkedHashMap<>())
                   .put(status.plan().shard(), status));
     }
     if (campaigns.isEmpty()) {

@@ -24,7 +24,7 @@ final class SecretFreeResults {
         secrets.all().placeholders().isEmpty()
             && SecretFreeScenario.withoutImportedValues(scenario).equals(scenario);
     return new LogHeader.Source(
-        source.file(), source.hash(), source.sometimes(), source.text().filter(text -> isPublic));
+        source.file(), source.hash(), source.sometimes(), source.text().filter(_ -> isPublic));
   }
 
   /** Returns a run whose texts, which may quote commands and their output, have no secrets. */

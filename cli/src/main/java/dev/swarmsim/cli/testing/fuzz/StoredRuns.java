@@ -27,7 +27,7 @@ final class StoredRuns {
 
   /** Adds a line that cannot be read. */
   void addDamaged(Path file, long line) {
-    damaged.computeIfAbsent(file, name -> new ArrayList<>()).add(line);
+    damaged.computeIfAbsent(file, _ -> new ArrayList<>()).add(line);
   }
 
   /** Returns the number of runs of each build, in insertion order. */

@@ -91,7 +91,7 @@ final class ProgramEnvironment {
     TrialHome home = home(cluster);
     var variables = new TreeMap<>(user);
     variables.keySet().removeAll(removed);
-    variables.replaceAll((name, value) -> redirect.apply(value));
+    variables.replaceAll((_, value) -> redirect.apply(value));
     variables.putAll(replacements(cluster, workingDirectory));
     home.addToolVariables(variables);
     Path run = cluster.directory();

@@ -26,7 +26,7 @@ class SavedInputTest {
 
     try (var input = new SavedInput(List.of(archive), CliContext.none(), 1_000)) {
       assertTrue(
-          assertThrows(ImportException.class, () -> input.anyMatch(text -> true))
+          assertThrows(ImportException.class, () -> input.anyMatch(_ -> true))
               .getMessage()
               .contains("unpacks to more than"));
     }

@@ -86,7 +86,7 @@ class FuzzKilledTest {
 
   private static List<RunRecord> read(Path results) throws IOException {
     var runs = new ArrayList<RunRecord>();
-    ResultLog.read(results, (run, build) -> runs.add(run.result()));
+    ResultLog.read(results, (run, _) -> runs.add(run.result()));
     return runs;
   }
 

@@ -26,7 +26,7 @@ public final class BuildShell {
    */
   public static EngineContent.CommandResult run(
       ContainerSpec process, SortedMap<String, String> files, long nowNanos) {
-    return run(process, files, nowNanos, name -> false);
+    return run(process, files, nowNanos, _ -> false);
   }
 
   /** Like {@link #run(ContainerSpec, SortedMap, long)}, in an image that lacks some programs. */

@@ -103,7 +103,7 @@ public final class ContainerFiles {
   private void writeToHost(FileChange change) {
     mounts
         .toHost(change.path())
-        .ifPresent(path -> host.files().apply(change.withPath(path), unwatched -> {}));
+        .ifPresent(path -> host.files().apply(change.withPath(path), _ -> {}));
   }
 
   /** Returns whether a command names a text file, directly or on the {@code PATH}. */

@@ -408,7 +408,7 @@ public final class ContainerLifecycle {
 
   /** Returns why its real log may have more. */
   public Optional<Gap> gapOfLog() {
-    return container().flatMap(known -> processes.undone().ofLog());
+    return container().flatMap(_ -> processes.undone().ofLog());
   }
 
   /** Records a detached exec that is not simulated. */

@@ -115,7 +115,7 @@ final class ContainerSystem implements SystemView {
         .ofFile(path)
         .flatMap(own -> own.after(ofOwnFiles))
         .or(() -> ofOwnFiles)
-        .filter(any -> !container.injectedFiles().containsKey(path));
+        .filter(_ -> !container.injectedFiles().containsKey(path));
   }
 
   @Override

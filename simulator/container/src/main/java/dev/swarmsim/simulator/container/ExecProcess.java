@@ -157,10 +157,7 @@ public final class ExecProcess implements ProcessStdin {
     }
     if (shell.ended()) {
       shell.gap().or(shell::omission).ifPresent(reader::lacked);
-      shell
-          .gap()
-          .filter(any -> !reader.wantsOutput())
-          .ifPresent(processes.undone()::detachedStopped);
+      shell.gap().filter(_ -> !reader.wantsOutput()).ifPresent(processes.undone()::detachedStopped);
       end(shell.status());
     } else {
       wakeAt(shell.wakesNanos());

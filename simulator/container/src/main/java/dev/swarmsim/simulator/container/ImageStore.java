@@ -59,7 +59,7 @@ public final class ImageStore {
     boolean hasLayers = hasPulled(name, nowNanos);
     return pulls.computeIfAbsent(
         name.tagged() + name.digest().map(digest -> "@" + digest).orElse(""),
-        absent -> hasLayers ? new Pull(nowNanos, true) : begin.get());
+        _ -> hasLayers ? new Pull(nowNanos, true) : begin.get());
   }
 
   /** Returns whether the public image of a name is here, by its tag or by any digest. */

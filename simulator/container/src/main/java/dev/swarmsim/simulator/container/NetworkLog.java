@@ -27,7 +27,7 @@ final class NetworkLog {
 
   /** Returns access that leaves the network untouched, for logs and predictions. */
   NetworkAccess recorded() {
-    return (index, atNanos, tool) ->
+    return (index, _, _) ->
         index < results.size() ? results.get(index) : new NetworkAccess.Pending();
   }
 

@@ -55,14 +55,11 @@ public final class RegistryDirectory {
 
   RegistryServer outside(RegistryAddress address) {
     return new RegistryServer(
-        outside.computeIfAbsent(address.authority(), first -> new TreeMap<>()),
-        Map.of(),
-        passwords);
+        outside.computeIfAbsent(address.authority(), _ -> new TreeMap<>()), Map.of(), passwords);
   }
 
   Layer unpack(String blob, String diffId) {
-    return layers.computeIfAbsent(
-        FileContent.digest(blob) + diffId, first -> Layer.read(blob, diffId));
+    return layers.computeIfAbsent(FileContent.digest(blob) + diffId, _ -> Layer.read(blob, diffId));
   }
 
   Htpasswd passwords() {

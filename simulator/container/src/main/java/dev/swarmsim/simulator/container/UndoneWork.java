@@ -56,7 +56,7 @@ final class UndoneWork {
         .or(() ->
             Optional.of(
                     new Gap("only the first lines of hello-world are simulated", Gap.Effect.OMITS))
-                .filter(any -> processes.program().repository().equals("hello-world")));
+                .filter(_ -> processes.program().repository().equals("hello-world")));
   }
 
   /** Returns the gap of the files outside of volumes. */
@@ -107,7 +107,7 @@ final class UndoneWork {
     }
     ofMain(main).ifPresent(gap -> mark(gap, true));
     main.flatMap(Shell::undone)
-        .filter(any -> behaviour.exits().isEmpty())
+        .filter(_ -> behaviour.exits().isEmpty())
         .ifPresent(this::markRedirections);
     // A copy of a whole directory may have no file that could carry the gap.
     main.flatMap(Shell::omission)

@@ -95,7 +95,7 @@ final class UnsupportedCommands {
     List<String> words = CommandModel.words(spec);
     if (words.isEmpty()) {
       return Optional.of(Phrase.DEFAULT_COMMAND.with(spec.getImage()))
-          .filter(text -> BASE_IMAGES.contains(ImageName.of(spec.getImage()).repository()));
+          .filter(_ -> BASE_IMAGES.contains(ImageName.of(spec.getImage()).repository()));
     }
     // A user who waits for the command sees its gap instead.
     boolean fails = fail(container, behaviour);

@@ -154,7 +154,7 @@ final class OneContainerModelTest {
                 PodProgramsTest.plan("sh", "-c", check), PodProgramsTest.into(new StringBuilder()));
     host.runFor(5 * SECOND);
     assertEquals(OptionalInt.of(code), probe.exitCode());
-    assertEquals(Optional.ofNullable(assumed), probe.assumption().filter(text -> code == 0));
+    assertEquals(Optional.ofNullable(assumed), probe.assumption().filter(_ -> code == 0));
 
     spec.getHealthCheckBuilder().addTest("CMD-SHELL").addTest(check);
     for (Place place : List.of(Place.SWARM, Place.DOCKER_RUN)) {

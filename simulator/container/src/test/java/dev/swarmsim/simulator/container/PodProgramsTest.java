@@ -158,7 +158,7 @@ final class PodProgramsTest {
   @Test
   @Tag("slow")
   void loudScriptKeepsTheEndOfItsOutputAndStops() {
-    var rule = new ProgramRule(ProgramRule.Role.SERVER, name -> false, path -> true, true, true);
+    var rule = new ProgramRule(ProgramRule.Role.SERVER, _ -> false, _ -> true, true, true);
     Shell shell =
         CommandModel.of(
                 spec("server", "busybox", "for i in $(seq 500); do seq 99999; sleep 1; done")

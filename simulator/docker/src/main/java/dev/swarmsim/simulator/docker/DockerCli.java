@@ -76,7 +76,7 @@ public final class DockerCli {
     Running running = start(args);
     Futures.whenEnded(
         running.result(),
-        (_, failure) -> {
+        (_, _) -> {
           if (running.result().isCancelled()) {
             running.interrupt();
           }
@@ -147,7 +147,7 @@ public final class DockerCli {
     CompletableFuture<Void> ended = parsed.command().run(context);
     Futures.whenEnded(
         ended,
-        (_, failure) -> {
+        (_, _) -> {
           // An interrupted command may still be under way.
           if (!context.interrupted()) {
             parsed.release();

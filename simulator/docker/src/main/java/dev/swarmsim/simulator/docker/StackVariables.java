@@ -41,7 +41,7 @@ public final class StackVariables {
         };
     try {
       // Other files exist only in the simulation.
-      new ComposeLoader(path -> Optional.of(path.equals("-") ? stdin : ""), lookup, warning -> {})
+      new ComposeLoader(path -> Optional.of(path.equals("-") ? stdin : ""), lookup, _ -> {})
           .load(List.of("-"), !args.contains("--skip-interpolation"));
     } catch (ComposeException invalid) {
       // With the variables read so far, the command reaches the same error and reports it.

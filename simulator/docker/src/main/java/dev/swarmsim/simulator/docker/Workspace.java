@@ -7,7 +7,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Workspace extends UserFiles {
   /** A user without files. */
-  Workspace EMPTY = path -> Optional.empty();
+  Workspace EMPTY = _ -> Optional.empty();
 
   /**
    * Returns the content of a file, in which UTF-8 text is itself.

@@ -32,7 +32,7 @@ record FakeNetworks(Engine engine) implements EngineNetworks {
             ControlRequest.newBuilder()
                 .setRemoveNetwork(ControlRequest.RemoveNetwork.newBuilder().setId(id))
                 .build())
-        .thenApply(reply -> null);
+        .thenApply(_ -> null);
   }
 
   @Override

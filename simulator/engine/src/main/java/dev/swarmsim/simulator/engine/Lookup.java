@@ -48,7 +48,7 @@ public record Lookup<T>(
           Container::id,
           (container, name) -> name.equals(container.name()) || name.equals("/" + container.name()),
           EngineErrors::noSuchContainer,
-          (reference, matches) -> ContainerErrors.ambiguous(reference));
+          (reference, _) -> ContainerErrors.ambiguous(reference));
 
   private static <T> Lookup<T> inSwarm(
       String kind, Function<T, String> id, Function<T, String> name) {

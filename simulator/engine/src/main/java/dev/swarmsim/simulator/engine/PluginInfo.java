@@ -23,7 +23,7 @@ public record PluginInfo(String name, List<String> capabilities) {
     for (NodeDescription.Plugin driver : node.getPluginsList()) {
       if (!isBuiltIn(driver)) {
         byName
-            .computeIfAbsent(driver.getName(), name -> new ArrayList<>())
+            .computeIfAbsent(driver.getName(), _ -> new ArrayList<>())
             .add(driver.getType().toLowerCase(Locale.ROOT) + "driver");
       }
     }

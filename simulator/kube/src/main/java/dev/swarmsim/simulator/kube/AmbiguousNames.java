@@ -79,7 +79,7 @@ final class AmbiguousNames implements PlaneListener {
       for (Tree one : cluster.objects().all(kind)) {
         if (one.name().equals(name.name()) && name.appliesTo(one.namespace())) {
           kindsByName
-              .computeIfAbsent(one.namespace() + "/" + one.name(), first -> new ArrayList<>())
+              .computeIfAbsent(one.namespace() + "/" + one.name(), _ -> new ArrayList<>())
               .add(kind.kind());
         } else if (kind == ApiKind.POD && PodHost.belongs(one, text)) {
           // Its controller may be a custom resource, or may have been deleted.

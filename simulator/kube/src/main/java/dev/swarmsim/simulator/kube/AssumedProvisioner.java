@@ -137,8 +137,7 @@ final class AssumedProvisioner implements Controller {
             || (AttachableDisk.isExclusive(claim) && !DIRECTORIES.matcher(name).find());
     return importedVolume(type)
         .map(volume -> AttachableDisk.of(volume).map(AttachableDisk::driver))
-        .orElseGet(
-            () -> Optional.of(name.replaceAll("[^a-zA-Z0-9.-]", "-")).filter(any -> isDriver));
+        .orElseGet(() -> Optional.of(name.replaceAll("[^a-zA-Z0-9.-]", "-")).filter(_ -> isDriver));
   }
 
   private Stream<String> topologyKeys(Tree type, Tree claim) {

@@ -174,7 +174,7 @@ final class KubeFacts extends KeptFacts {
     }
     return named(name, WITHOUT_REPLICAS)
         .findAny()
-        .map(one -> "a job or a single pod has no replicas");
+        .map(_ -> "a job or a single pod has no replicas");
   }
 
   @Override
@@ -183,8 +183,8 @@ final class KubeFacts extends KeptFacts {
       return Optional.of("there is no workload " + name);
     }
     return named(name, List.of(ApiKind.DAEMON_SET))
-        .filter(set -> replicas(name) == 0)
-        .map(set -> "the daemon set " + name + " has no node")
+        .filter(_ -> replicas(name) == 0)
+        .map(_ -> "the daemon set " + name + " has no node")
         .findAny();
   }
 

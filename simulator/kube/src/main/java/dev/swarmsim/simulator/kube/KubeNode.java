@@ -109,7 +109,7 @@ public final class KubeNode implements NodeSoftware {
           case SPARE -> Role.NONE;
         };
     this.kubeadm =
-        shared.staticPods().map(any -> new KubeadmNode(this, infrastructure, shared.etcd()));
+        shared.staticPods().map(_ -> new KubeadmNode(this, infrastructure, shared.etcd()));
     this.unconfiguredKubelet = new UnconfiguredKubelet(kubeadm);
   }
 
@@ -400,7 +400,7 @@ public final class KubeNode implements NodeSoftware {
     // A new kubelet knows no back-off.
     host.machine()
         .process(isStaticPod(ETCD) ? KUBELET : ETCD)
-        .filter(process -> hasFailed())
+        .filter(_ -> hasFailed())
         .ifPresent(process -> {
           infrastructure.kill(name, process);
           infrastructure.start(name, Start.CLEAN);

@@ -247,7 +247,7 @@ public final class KubeSoftware implements MachineSoftware {
   }
 
   private void connectLoopback(String name) {
-    infrastructure.network().delay(name, name, random -> LOOPBACK_NANOS);
+    infrastructure.network().delay(name, name, _ -> LOOPBACK_NANOS);
   }
 
   /**

@@ -63,15 +63,15 @@ final class PlaneNetworkFaults implements ConnectionFilter {
             injection,
             rule ->
                 Optional.of("large packets")
-                    .filter(packets -> rule.value() < PacketFilters.USUAL_MTU && coversPods(rule)));
+                    .filter(_ -> rule.value() < PacketFilters.USUAL_MTU && coversPods(rule)));
   }
 
   private Optional<String> exposedToFirewall(PacketRule rule) {
     if (rule.value() == PodNetwork.VXLAN_PORT) {
-      return Optional.of("traffic between pods").filter(traffic -> coversPods(rule));
+      return Optional.of("traffic between pods").filter(_ -> coversPods(rule));
     }
     return Optional.of("visitors")
-        .filter(visitors ->
+        .filter(_ ->
             rule.peers().isEmpty()
                 && rule.targets().stream()
                     .anyMatch(name -> PodNetwork.offers(cluster.node(name).host(), rule.value())));

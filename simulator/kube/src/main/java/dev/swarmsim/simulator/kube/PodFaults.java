@@ -39,7 +39,7 @@ record PodFaults(KubeSoftware cluster) {
               targets,
               injection,
               "dies with exit code " + code,
-              (host, container) -> container.lifecycle().kill(code));
+              (_, container) -> container.lifecycle().kill(code));
       case ContainerFault.Unhealthy(var targets) ->
           each(
               withProbes(targets, injection),

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KubeStageTest {
   private static final ScenarioReader READER =
       ScenarioReader.of(
-          new Dialect(List.of(), line -> Optional.empty()),
+          new Dialect(List.of(), _ -> Optional.empty()),
           OrchestratorProfile.SWARM,
           OrchestratorProfile.KUBERNETES);
   private static final int REPLICAS = 6;

@@ -117,7 +117,7 @@ class KubectlConsoleTest {
   private KubectlCli client() {
     return KubeCluster.of(stage.cluster())
         .software()
-        .kubectl(new ScenarioFiles(new TreeMap<>(), Optional.empty()), (path, text) -> {});
+        .kubectl(new ScenarioFiles(new TreeMap<>(), Optional.empty()), (_, _) -> {});
   }
 
   private Console start(String line) {
@@ -220,7 +220,7 @@ class KubectlConsoleTest {
     assertEquals("deployment.apps/web edited\n", kubectl("edit deploy/web"));
     assertContains("# The Deployment \"web\" is invalid: spec.replicas", opened.getLast());
     assertEquals("3", kubectl("get deploy/web --template={{.spec.replicas}}"));
-    edits.add(text -> "a: [");
+    edits.add(_ -> "a: [");
     assertContains("no valid changes were saved.\n[1]", kubectl("edit deploy/web"));
   }
 

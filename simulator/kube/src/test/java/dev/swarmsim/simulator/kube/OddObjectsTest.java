@@ -85,7 +85,7 @@ class OddObjectsTest {
                 + " 2}}");
     WorldStage stage = KubeRun.open(scenario, RunOptions.DEFAULT.withSeed(seed));
     // A client that writes any status can violate invariants, as in a real cluster.
-    stage.violations().listen(violation -> {});
+    stage.violations().listen(_ -> {});
     for (int round = 0; round < 300; round++) {
       ApiKind kind = random.nextInt(3) == 0 ? ApiKind.POD : pick(ApiKind.BUILT_IN, random);
       List<Tree> stored =
@@ -108,7 +108,7 @@ class OddObjectsTest {
           .node("cp1")
           .apiServer()
           .orElseThrow()
-          .serve(server -> server.handle(request.with("fieldManager", "test"), result -> {}));
+          .serve(server -> server.handle(request.with("fieldManager", "test"), _ -> {}));
       stage.runFor(Times.SECOND / 2);
       KubeCluster.of(stage.cluster())
           .software()

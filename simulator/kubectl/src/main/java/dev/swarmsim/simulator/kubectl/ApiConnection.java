@@ -118,7 +118,7 @@ final class ApiConnection {
   }
 
   static void atEnd(CompletableFuture<?> future, Runnable action) {
-    var _ = future.whenComplete((result, failure) -> action.run());
+    var _ = future.whenComplete((_, _) -> action.run());
   }
 
   List<CustomType> customTypes() {
@@ -172,7 +172,7 @@ final class ApiConnection {
   }
 
   CompletableFuture<ApiResult> send(ApiRequest request) {
-    return call((process, server, response) -> {
+    return call((_, server, response) -> {
       if (!request.isRead()) {
         countEffect();
         var _ = response.thenAccept(result -> possibleEffects -= result.code() / 100 == 4 ? 1 : 0);
@@ -298,11 +298,11 @@ final class ApiConnection {
 
   private void watch(ApiRequest request, Predicate<Tree> test, CompletableFuture<Void> passed) {
     CompletableFuture<Boolean> attempt =
-        call((process, server, response) -> {
+        call((_, server, response) -> {
           require(server, access(server, request, true));
           server.whenRecent(
               request,
-              failed -> response.complete(false),
+              _ -> response.complete(false),
               () -> subscribe(server.watchCache(), request, test, response));
         });
     atEnd(passed, () -> attempt.cancel(false));
@@ -331,7 +331,7 @@ final class ApiConnection {
   CompletableFuture<Void> follow(ApiRequest list, Consumer<Tree> changed) {
     var opened = new CompletableFuture<Void>();
     return this.<Void>call(
-            (process, server, response) -> {
+            (_, server, response) -> {
               require(server, access(server, list, true));
               opened.complete(null);
               Runnable end =

@@ -100,7 +100,7 @@ final class KubectlAttach {
       return ended;
     }
     return ended
-        .thenCompose(none -> run.send(ApiRequest.delete(ApiKind.POD, created)))
+        .thenCompose(_ -> run.send(ApiRequest.delete(ApiKind.POD, created)))
         .thenRun(() -> {
           if (!run.line().flag("quiet")) {
             run.print(KubectlDelete.message(ObjectType.of(ApiKind.POD), created, "deleted"));
@@ -123,14 +123,14 @@ final class KubectlAttach {
         run.connection().watch(ApiKind.POD, pod, now -> test.test(now) && passed.add(now));
     return run.connection()
         .within(START_NANOS, watch, new KubectlException("timed out waiting for the condition"))
-        .thenApply(none -> passed.getFirst());
+        .thenApply(_ -> passed.getFirst());
   }
 
   /** Prints a pod's output. It comes from the log, which includes what preceded the attachment. */
   private static CompletableFuture<Void> follow(KubectlRun run, Tree pod) {
     if (run.line().flag("stdin") && status(pod).has("state.running")) {
       // This fails if the container has ended meanwhile, and then it needs no input.
-      var _ = attach(run, pod, pod.name(), (channel, text) -> {});
+      var _ = attach(run, pod, pod.name(), (_, _) -> {});
     }
     CompletableFuture<Void> printed =
         KubectlStreams.stream(
@@ -139,7 +139,7 @@ final class KubectlAttach {
       return printed;
     }
     return printed
-        .thenCompose(none -> await(run, pod, Pods::isFinished))
+        .thenCompose(_ -> await(run, pod, Pods::isFinished))
         .thenAccept(finished -> {
           Tree end = status(finished).tree("state.terminated");
           if (end.count("exitCode") != 0) {

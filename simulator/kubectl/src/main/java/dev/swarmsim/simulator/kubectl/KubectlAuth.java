@@ -27,7 +27,7 @@ final class KubectlAuth {
   static CompletableFuture<Void> canI(KubectlRun run) {
     Access access = access(run);
     return run.connection()
-        .<Boolean>call((process, server, response) ->
+        .<Boolean>call((_, server, response) ->
             server.withRoles(
                 failed -> response.completeExceptionally(new KubectlException(failed)),
                 () ->

@@ -157,7 +157,7 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
     // These commands also work on a machine that has no context.
     boolean local = line.command().name().matches("config.*|version");
     Optional<ServerChoice> choice =
-        ServerChoice.of(line, console).filter(any -> line.has("server") || !config.isChosen(line));
+        ServerChoice.of(line, console).filter(_ -> line.has("server") || !config.isChosen(line));
     Optional<String> chosen = choice.flatMap(own -> own.machine(infrastructure, config.machine()));
     if (choice.isPresent()
         && (!chosen.equals(Optional.of(config.machine())) || choice.get().isSuperAdmin())) {
@@ -181,7 +181,7 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
             new ApiConnection(
                 infrastructure,
                 node,
-                () -> servers.apply(node).filter(any -> !closed),
+                () -> servers.apply(node).filter(_ -> !closed),
                 timeoutNanos,
                 choice),
             config,
@@ -212,12 +212,11 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
     String namespace = line.text("namespace").isEmpty() ? "default" : line.text("namespace");
     var found = new ArrayList<Tree>();
     var files =
-        new ManifestFiles(
-            new ScenarioFiles(new TreeMap<>(texts), Optional.empty()), (path, text) -> {});
+        new ManifestFiles(new ScenarioFiles(new TreeMap<>(texts), Optional.empty()), (_, _) -> {});
     try {
       files.forEachItem(
           line,
-          (source, item) -> {
+          (_, item) -> {
             if (item instanceof Tree object) {
               found.add(
                   object.namespace().isEmpty()
@@ -225,7 +224,7 @@ public final class KubectlCli implements CommandClient, ConsoleClient {
                       : object);
             }
           },
-          reportedByTheRun -> {});
+          _ -> {});
     } catch (KubectlException unusable) {
       // The command reports it, and writes nothing.
       return List.of();

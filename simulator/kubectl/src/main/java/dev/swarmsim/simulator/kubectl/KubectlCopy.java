@@ -73,7 +73,7 @@ final class KubectlCopy {
                     file.isEmpty()
                         ? KubectlRun.done()
                         : shell(pod, container, "mkdir -p \"$1\"", parent, "");
-                return ready.thenCompose(none ->
+                return ready.thenCompose(_ ->
                     shell(
                         pod,
                         container,
@@ -113,6 +113,6 @@ final class KubectlCopy {
           }
         };
     return KubectlStreams.stream(run, pod, container, "exec", options, input, reader)
-        .thenApply(none -> output.toString());
+        .thenApply(_ -> output.toString());
   }
 }

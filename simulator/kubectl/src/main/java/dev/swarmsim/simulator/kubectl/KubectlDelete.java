@@ -29,7 +29,7 @@ final class KubectlDelete {
                                         part.type().kind().named(part.namespace(), part.name())))))
                     .thenCompose(objects ->
                         run.each(objects, object -> delete(run, part, object, options, deleted))))
-        .thenCompose(none -> {
+        .thenCompose(_ -> {
           if (deleted.isEmpty()
               && !run.hasFailed()
               && selection.parts().stream().allMatch(part -> part.name().isEmpty())) {

@@ -74,7 +74,7 @@ final class KubectlDescribe {
     for (ApiKind kind : describer.related()) {
       fetched =
           fetched
-              .thenCompose(none -> run.list(kind, part.namespace(), "", ""))
+              .thenCompose(_ -> run.list(kind, part.namespace(), "", ""))
               .thenAccept(list -> related.put(kind, list));
     }
     return fetched.thenRun(() ->

@@ -28,7 +28,7 @@ final class KubectlDiscovery {
   private static CompletableFuture<Void> connect(KubectlRun run) {
     run.line().requireArguments(0);
     var _ = run.connection().url(run.config(), run.line());
-    return run.connection().call((process, server, response) -> response.complete(null));
+    return run.connection().call((_, _, response) -> response.complete(null));
   }
 
   /** {@code get --raw}, only for {@code /livez}, {@code /readyz} and {@code /healthz}. */

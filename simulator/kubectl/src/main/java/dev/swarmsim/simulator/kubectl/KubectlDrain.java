@@ -74,7 +74,7 @@ final class KubectlDrain {
     return nodes(run)
         .thenCompose(nodes ->
             cordon(run, nodes, true)
-                .thenCompose(none ->
+                .thenCompose(_ ->
                     run.each(
                         run.hasFailed() ? List.<Tree>of() : nodes,
                         node -> new KubectlDrain(run, node).start(pending))))
@@ -144,7 +144,7 @@ final class KubectlDrain {
                           return null;
                         }))
                 .toArray(CompletableFuture[]::new))
-        .thenApply(none -> {
+        .thenApply(_ -> {
           if (!problems.isEmpty()) {
             run.printError(
                 "There are pending pods in node \"%s\" when an error occurred: %s\n%s"
@@ -197,7 +197,7 @@ final class KubectlDrain {
     long deadlineNanos = run.connection().dateNanos() + timeoutNanos;
     return run.connection()
         .within(timeoutNanos, evictions.get(pod.key()), timeout.apply(evicting(pod)))
-        .thenCompose(none ->
+        .thenCompose(_ ->
             run.connection()
                 .within(
                     timeoutNanos == 0
@@ -251,7 +251,7 @@ final class KubectlDrain {
     }
     var _ =
         KubectlRun.orEmpty(run.send(request))
-            .whenComplete((response, failure) -> {
+            .whenComplete((_, failure) -> {
               if (failure == null) {
                 accepted.complete(null);
               } else if (failure.getCause() instanceof KubectlException error

@@ -74,7 +74,7 @@ final class KubectlGet {
     Consumer<List<Tree>> listed =
         objects -> printWatched(line.flag("watch-only") ? List.of() : objects);
     CompletableFuture<?> exists = selection.isSingle() ? selection.fetch(part) : KubectlRun.done();
-    return exists.thenCompose(found ->
+    return exists.thenCompose(_ ->
         run.watch(
             part.type(),
             part.namespace(),

@@ -75,6 +75,6 @@ final class KubectlReplace {
           return KubectlDelete.gone(
               run, object.with("metadata.uid", response.text("details.uid", response.uid())));
         })
-        .thenCompose(gone -> run.send(creation));
+        .thenCompose(_ -> run.send(creation));
   }
 }

@@ -161,8 +161,8 @@ final class KubectlRollout {
                             "metadata.annotations",
                             object
                                 .annotations()
-                                .mapValues((key, value) ->
-                                    KEPT.matcher(key).matches() ? null : Tree.Null.NULL)
+                                .mapValues(
+                                    (key, _) -> KEPT.matcher(key).matches() ? null : Tree.Null.NULL)
                                 .putAll(
                                     revision
                                         .annotations()

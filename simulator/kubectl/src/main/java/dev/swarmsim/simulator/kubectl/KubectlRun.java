@@ -66,7 +66,7 @@ final class KubectlRun {
   CompletableFuture<CommandClient.Result> start() {
     var _ =
         done()
-            .thenCompose(none -> {
+            .thenCompose(_ -> {
               Replayed.rejectLaterCommand(line);
               OutputFormat.normalize(line, files);
               KubectlAuth.impersonate(this);
@@ -240,10 +240,10 @@ final class KubectlRun {
     CompletableFuture<Void> all = done();
     for (T item : items) {
       all =
-          all.thenCompose(none ->
+          all.thenCompose(_ ->
               done()
-                  .thenCompose(ready -> work.apply(item))
-                  .handle((value, failure) -> {
+                  .thenCompose(_ -> work.apply(item))
+                  .handle((_, failure) -> {
                     if (failure != null) {
                       KubectlException error = KubectlException.of(failure);
                       if (error.isFatal()) {

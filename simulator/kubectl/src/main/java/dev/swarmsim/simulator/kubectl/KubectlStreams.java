@@ -99,7 +99,7 @@ final class KubectlStreams {
               "log",
               options,
               "",
-              (channel, text) ->
+              (_, text) ->
                   run.write(
                       1,
                       prefix.isEmpty()
@@ -120,7 +120,7 @@ final class KubectlStreams {
     CompletableFuture<Void> all = KubectlRun.done();
     for (Map.Entry<Tree, String> source : sources) {
       CompletableFuture<Void> followed = run.each(List.of(source), log);
-      all = all.thenCompose(none -> followed);
+      all = all.thenCompose(_ -> followed);
     }
     return all;
   }
@@ -342,7 +342,7 @@ final class KubectlStreams {
             stream.input().accept(Optional.of(input));
             stream.input().accept(Optional.empty());
           }
-          ApiConnection.atEnd(response, () -> process.serve(same -> stream.close().run()));
+          ApiConnection.atEnd(response, () -> process.serve(_ -> stream.close().run()));
         })
         .exceptionally(
             KubectlRun.rethrow(error ->

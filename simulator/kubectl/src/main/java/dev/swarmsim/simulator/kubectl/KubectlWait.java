@@ -42,7 +42,7 @@ final class KubectlWait {
     var selection = new ObjectSelection(run, run.line().arguments(), false);
     var objects = new ArrayList<Tree>();
     return run.each(selection.parts(), part -> find(selection, part).thenAccept(objects::addAll))
-        .thenCompose(none -> {
+        .thenCompose(_ -> {
           if (objects.isEmpty() && !run.hasFailed() && !goal.equals("delete")) {
             throw new KubectlException("no matching resources found");
           }
@@ -67,7 +67,7 @@ final class KubectlWait {
           } else if (run.connection().dateNanos() >= deadlineNanos) {
             throw new KubectlException("timed out waiting for the condition");
           }
-          return run.connection().sleep(POLL_NANOS).thenCompose(none -> find(selection, part));
+          return run.connection().sleep(POLL_NANOS).thenCompose(_ -> find(selection, part));
         });
   }
 
@@ -97,7 +97,7 @@ final class KubectlWait {
     } else if (!goal.matches("create|delete")) {
       throw new KubectlException("unrecognized condition: \"" + goal + "\"");
     }
-    return object -> true;
+    return _ -> true;
   }
 
   /** Tests a condition. A condition that was observed for an earlier generation does not count. */

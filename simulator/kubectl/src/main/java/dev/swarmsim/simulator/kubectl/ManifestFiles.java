@@ -49,7 +49,7 @@ final class ManifestFiles {
   /** Reads the files of a machine. */
   ManifestFiles(CommandConsole console) {
     this.files = new ScenarioFiles(new TreeMap<>(), Optional.empty());
-    this.onRead = (path, text) -> {};
+    this.onRead = (_, _) -> {};
     this.console = Optional.of(console);
   }
 
@@ -229,7 +229,7 @@ final class ManifestFiles {
     for (String map : List.of("labels", "annotations")) {
       object
           .tree("metadata." + map)
-          .forEach((key, text) -> {
+          .forEach((_, text) -> {
             if (text instanceof Number || text instanceof Boolean) {
               throw new KubectlException(
                   "unable to decode \"%s\": json: cannot unmarshal %s into Go struct field ObjectMeta.metadata.%s of type string"

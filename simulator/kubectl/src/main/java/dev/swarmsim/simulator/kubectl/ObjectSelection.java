@@ -195,8 +195,7 @@ final class ObjectSelection {
   /** Fetches all objects. One that is missing is an error of the run. */
   CompletableFuture<List<Tree>> fetch() {
     var objects = new ArrayList<Tree>();
-    return run.each(parts, part -> fetch(part).thenAccept(objects::addAll))
-        .thenApply(none -> objects);
+    return run.each(parts, part -> fetch(part).thenAccept(objects::addAll)).thenApply(_ -> objects);
   }
 
   /** Fetches all objects, and works on one after the other. */

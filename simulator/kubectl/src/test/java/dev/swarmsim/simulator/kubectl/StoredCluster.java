@@ -75,7 +75,7 @@ final class StoredCluster implements ApiEndpoint, EtcdClient, Timers, ApiClient 
     lines.subList(1, lines.size()).forEach(this::restore);
 
     var random = new SplittableRandom(1);
-    server = new ApiServer(this, this, random, expression -> Optional.empty());
+    server = new ApiServer(this, this, random, _ -> Optional.empty());
     server.load(store.revision(), store.entries());
     // That controller would find every node dead, since no kubelet renews its lease.
     List<Controller> controllers =
@@ -87,9 +87,9 @@ final class StoredCluster implements ApiEndpoint, EtcdClient, Timers, ApiClient 
         new KubectlCli(
             machines,
             () -> List.of("cp1", "cp2", "cp3"),
-            node -> Optional.of(this),
+            _ -> Optional.of(this),
             new ScenarioFiles(new TreeMap<>(), Optional.of(directory)),
-            (path, text) -> {});
+            (_, _) -> {});
   }
 
   private void restore(Tree entry) {

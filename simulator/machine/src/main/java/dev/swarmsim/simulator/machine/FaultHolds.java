@@ -53,7 +53,7 @@ public final class FaultHolds {
 
   /** Registers a fault that needs no reapplying, because it has no parameters. */
   public Runnable hold(Object kind, List<String> machines, Consumer<List<String>> restore) {
-    return hold(kind, machines, names -> {}, restore);
+    return hold(kind, machines, _ -> {}, restore);
   }
 
   /** Registers a fault that sets a value, such as a factor. */

@@ -46,7 +46,7 @@ public final class Infrastructure implements VirtualClock {
     this.streams = new RandomStreams(plan.seed());
     this.network = new SimNetwork(queue, streams);
     network.usualDelay(plan.delay()::draw);
-    network.onDelivery((timeNanos, from, to, bytes) -> delivered(timeNanos, from, to));
+    network.onDelivery((timeNanos, from, to, _) -> delivered(timeNanos, from, to));
     this.wires = plan.wires(network);
     this.datagrams = plan.datagrams().isPresent();
     this.names = plan.nodes().stream().map(NodePlan::name).toList();

@@ -107,7 +107,7 @@ final class DiagramCommands {
         committed.keySet().stream()
             .filter(open ->
                 open.node().equals(change.node()) && open.startNanos() <= change.calledNanos())
-            .reduce((older, newer) -> newer);
+            .reduce((_, newer) -> newer);
     if (typed.isPresent()) {
       acknowledge(typed.get(), error);
     } else if (timeNanos >= nextClientNanos) {

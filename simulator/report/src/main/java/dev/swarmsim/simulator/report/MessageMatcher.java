@@ -67,6 +67,6 @@ final class MessageMatcher<T> {
 
   private InFlight<T> link(MemberId from, MemberId to) {
     return links.computeIfAbsent(
-        new Route(from, to), route -> new InFlight<>(new ArrayDeque<>(), new ArrayDeque<>()));
+        new Route(from, to), _ -> new InFlight<>(new ArrayDeque<>(), new ArrayDeque<>()));
   }
 }

@@ -51,14 +51,14 @@ final class RecordedState {
     if (kind.equals("service") && value instanceof Map<?, ?> service) {
       int version =
           versions.computeIfAbsent(
-              List.of(service.get("name"), service.get("image")), first -> versions.size());
+              List.of(service.get("name"), service.get("image")), _ -> versions.size());
       firstVersions.putIfAbsent(service.get("name"), version);
     }
   }
 
   /** Returns the values of a kind by their keys. */
   Map<String, Object> all(String kind) {
-    return values.computeIfAbsent(kind, first -> new TreeMap<>(NaturalOrder.INSTANCE));
+    return values.computeIfAbsent(kind, _ -> new TreeMap<>(NaturalOrder.INSTANCE));
   }
 
   /** Returns a value that is an object; an empty one if there is no row. */

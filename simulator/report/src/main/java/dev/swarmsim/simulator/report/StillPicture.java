@@ -279,7 +279,7 @@ public final class StillPicture {
     looks.forEach((key, look) -> {
       String name = key.substring(key.indexOf(' ') + 1);
       chips
-          .computeIfAbsent(key.substring(0, key.indexOf(' ')), node -> new ArrayList<>())
+          .computeIfAbsent(key.substring(0, key.indexOf(' ')), _ -> new ArrayList<>())
           .add(
               new Chip(
                   DiagramWorkloads.serviceOf(name), orchestrator.words().unitName(name), look));

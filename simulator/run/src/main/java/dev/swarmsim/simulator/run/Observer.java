@@ -67,7 +67,7 @@ public interface Observer {
    * @return receives its result
    */
   default Consumer<CommandClient.Result> commandBegan(String program, String node, String line) {
-    return result -> {};
+    return _ -> {};
   }
 
   /** Called when a step's command exits. */

@@ -96,7 +96,7 @@ public final class WorldStage {
             scenario
                 .network()
                 .datagrams()
-                .flatMap(model ->
+                .flatMap(_ ->
                     scenario.orchestrator().refusal(Capability.DATAGRAMS, "the network model")));
   }
 
@@ -186,7 +186,7 @@ public final class WorldStage {
     if (!scenario().settings().raft().quorumRule().equals(QuorumRule.MAJORITY)) {
       // An unsafe rule breaks a check as soon as the second manager joins, before a caller can
       // listen.
-      violations.listen(expected -> {});
+      violations.listen(_ -> {});
     }
     Bootstrap bootstrap = cluster.bootstrap();
     CompletableFuture<Void> ready = bootstrap.ready();
@@ -324,7 +324,7 @@ public final class WorldStage {
 
   /** Runs a step immediately. Returns the error, such as a target that matches no machine. */
   public Optional<String> act(Step step) {
-    return steps().now(renamed(step), () -> runTo(nowNanos()), injection -> {});
+    return steps().now(renamed(step), () -> runTo(nowNanos()), _ -> {});
   }
 
   /** Like {@link #act}, but it is also an error if a fault misses all its targets. */

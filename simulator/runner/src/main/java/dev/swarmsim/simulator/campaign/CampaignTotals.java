@@ -85,12 +85,12 @@ public final class CampaignTotals {
     count(run);
     partial += run.partial() ? 1 : 0;
     SortedMap<String, String> common =
-        untested.computeIfAbsent(run.result().scenario(), first -> new TreeMap<>(run.untested()));
+        untested.computeIfAbsent(run.result().scenario(), _ -> new TreeMap<>(run.untested()));
     common.keySet().retainAll(run.untested().keySet());
     common.replaceAll((name, why) -> Collections.max(List.of(why, run.untested().get(name))));
     for (String statement : run.statements()) {
       statements
-          .computeIfAbsent(run.result().scenario(), first -> new TreeMap<>())
+          .computeIfAbsent(run.result().scenario(), _ -> new TreeMap<>())
           .merge(statement, 1L, Long::sum);
     }
   }

@@ -182,7 +182,7 @@ public final class ResultLog implements AutoCloseable {
       Optional<LogHeader> found =
           first
               .filter(line -> line.state() == StoredLines.State.WHOLE)
-              .flatMap(line -> LogHeader.ofJson(text));
+              .flatMap(_ -> LogHeader.ofJson(text));
       if (found.isEmpty() && text.contains("\"scenarios\":")) {
         throw new IOException(
             "the header in line 1 is damaged; replace it with the first line of another"

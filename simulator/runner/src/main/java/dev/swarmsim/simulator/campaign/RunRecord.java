@@ -100,7 +100,7 @@ public record RunRecord(
    * @return empty if it is not a complete record
    */
   public static Optional<RunRecord> ofJson(String line) {
-    return parse(line, (run, fields) -> run);
+    return parse(line, (run, _) -> run);
   }
 
   static <T> Optional<T> parse(String line, BiFunction<RunRecord, Map<?, ?>, T> withFields) {

@@ -26,8 +26,8 @@ public final class RunSet {
   public boolean add(String scenario, long seed) {
     BitSet block =
         blocks
-            .computeIfAbsent(scenario, name -> new TreeMap<>())
-            .computeIfAbsent(Math.floorDiv(seed, BLOCK), number -> new BitSet());
+            .computeIfAbsent(scenario, _ -> new TreeMap<>())
+            .computeIfAbsent(Math.floorDiv(seed, BLOCK), _ -> new BitSet());
     int place = Math.floorMod(seed, BLOCK);
     boolean added = !block.get(place);
     block.set(place);

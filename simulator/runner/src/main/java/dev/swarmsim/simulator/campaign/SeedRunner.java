@@ -161,7 +161,7 @@ final class SeedRunner {
         String id = step.id().get();
         failed.computeIfPresent(
             commands.containsKey(id) ? title(commands.get(id)) : FAULTS,
-            (title, before) -> run.whyNotSucceeded(id).map(Passwords::hide).orElse(null));
+            (_, _) -> run.whyNotSucceeded(id).map(Passwords::hide).orElse(null));
       }
     }
     return failed;

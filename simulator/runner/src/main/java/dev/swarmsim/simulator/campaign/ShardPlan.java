@@ -54,7 +54,7 @@ public record ShardPlan(Shard shard, SortedMap<String, SeedRange> seeds) {
           SeedRange.parse(String.valueOf(text))
               .ifPresent(range -> seeds.put(scenario.toString(), range)));
       return Shard.parse(shard)
-          .filter(valid -> seeds.size() == ranges.size())
+          .filter(_ -> seeds.size() == ranges.size())
           .map(valid -> new ShardPlan(valid, seeds));
     }
     return Optional.empty();

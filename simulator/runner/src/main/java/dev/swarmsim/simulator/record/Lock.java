@@ -52,7 +52,7 @@ public final class Lock {
 
   private static List<Step> steps(List<Step> steps, List<FaultBegan> began) {
     Map<String, List<FaultBegan>> byId = new TreeMap<>();
-    began.forEach(one -> byId.computeIfAbsent(one.id(), id -> new ArrayList<>()).add(one));
+    began.forEach(one -> byId.computeIfAbsent(one.id(), _ -> new ArrayList<>()).add(one));
     var concrete = new ArrayList<Step>();
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);

@@ -187,7 +187,7 @@ public final class RunStepper {
    */
   public boolean toNext(Breakpoint breakpoint) {
     long known = count(breakpoint);
-    return seek(event -> count(breakpoint) > known);
+    return seek(_ -> count(breakpoint) > known);
   }
 
   /**
@@ -218,7 +218,7 @@ public final class RunStepper {
 
   /** Returns the kinds of event in the whole run as a case-insensitive set, without moving. */
   public SortedSet<String> kinds() {
-    var all = new RunStepper(scenario, options, line -> {});
+    var all = new RunStepper(scenario, options, _ -> {});
     all.toTime(Long.MAX_VALUE);
     var kinds = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     all.since(1).forEach(event -> kinds.add(event.what()));
@@ -247,7 +247,7 @@ public final class RunStepper {
 
   /** Restarts the run with log output suppressed. */
   private void restart() {
-    listener = line -> {};
+    listener = _ -> {};
     start();
   }
 }

@@ -73,7 +73,7 @@ class CampaignTest {
 
   private static List<RunRecord> read(Path file) throws IOException {
     var runs = new ArrayList<RunRecord>();
-    ResultLog.read(file, (run, build) -> runs.add(run.result()));
+    ResultLog.read(file, (run, _) -> runs.add(run.result()));
     return runs;
   }
 
@@ -161,7 +161,7 @@ class CampaignTest {
       throws ScenarioException, InterruptedException {
     var made = new AtomicInteger();
     RunOptions unsteady =
-        RunOptions.DEFAULT.withMembers((id, config, durable, random, now) ->
+        RunOptions.DEFAULT.withMembers((id, config, durable, _, now) ->
             new RaftNode(id, config, durable, new SplittableRandom(made.incrementAndGet()), now));
     ScenarioSpec elects =
         ScenarioRunner.reader()
@@ -197,7 +197,7 @@ class CampaignTest {
   @Test
   void outOfMemoryIsAnErrorOfThatSeed() throws ScenarioException, InterruptedException {
     RunOptions hungry =
-        RunOptions.DEFAULT.withMembers((id, config, durable, random, now) -> {
+        RunOptions.DEFAULT.withMembers((_, _, _, _, _) -> {
           throw new OutOfMemoryError("Java heap space");
         });
     var seeds = new SeededScenario(scenario(true), new SeedRange(0, 1));
@@ -243,7 +243,7 @@ class CampaignTest {
     Campaign rest = campaign(scenario, 4, Shard.WHOLE, StopRules.NONE);
     try (ResultLog log =
         ResultLog.resume(
-            file, header(scenario, "1.0"), false, (run, build) -> earlier.add(run.result()))) {
+            file, header(scenario, "1.0"), false, (run, _) -> earlier.add(run.result()))) {
       earlier.forEach(rest::skip);
       for (RunRecord run : run(rest, 1)) {
         log.add(CampaignRun.of(run));
@@ -276,8 +276,7 @@ class CampaignTest {
       Files.writeString(file, begun);
       assertEquals(List.of(), read(file));
 
-      try (ResultLog log =
-          ResultLog.resume(file, header(scenario, "1.0"), false, (earlier, build) -> {})) {
+      try (ResultLog log = ResultLog.resume(file, header(scenario, "1.0"), false, (_, _) -> {})) {
         log.add(CampaignRun.of(runs.getFirst()));
       }
 
@@ -296,14 +295,13 @@ class CampaignTest {
     }
 
     for (RunRecord run : runs.subList(1, 3)) {
-      try (ResultLog log =
-          ResultLog.resume(file, header(scenario, "1.1"), false, (earlier, build) -> {})) {
+      try (ResultLog log = ResultLog.resume(file, header(scenario, "1.1"), false, (_, _) -> {})) {
         log.add(CampaignRun.of(run));
       }
     }
 
     var builds = new ArrayList<String>();
-    ResultLog.read(file, (run, build) -> builds.add(build.version()));
+    ResultLog.read(file, (_, build) -> builds.add(build.version()));
     assertEquals(List.of("1.0", "1.1", "1.1"), builds);
     assertEquals(5, Files.readAllLines(file).size());
   }
@@ -318,7 +316,7 @@ class CampaignTest {
     Path file = directory.resolve("results.jsonl");
     ResultLog.create(file, header).close();
 
-    ResultLog.resume(file, header(scenario, "1.0"), false, (run, build) -> {}).close();
+    ResultLog.resume(file, header(scenario, "1.0"), false, (_, _) -> {}).close();
 
     assertEquals(2, Files.readAllLines(file).size());
   }
@@ -331,7 +329,7 @@ class CampaignTest {
 
   private static String rejection(Path file, LogHeader header) {
     return assertThrows(
-            IOException.class, () -> ResultLog.resume(file, header, false, (run, build) -> {}))
+            IOException.class, () -> ResultLog.resume(file, header, false, (_, _) -> {}))
         .getMessage();
   }
 
@@ -362,7 +360,7 @@ class CampaignTest {
   private static CampaignStopReason ending(ScenarioSpec scenario, StopRules stop)
       throws InterruptedException {
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-      return campaign(scenario, 2, Shard.WHOLE, stop).run(thread, 1, run -> {});
+      return campaign(scenario, 2, Shard.WHOLE, stop).run(thread, 1, _ -> {});
     }
   }
 

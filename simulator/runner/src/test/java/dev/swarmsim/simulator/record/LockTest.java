@@ -70,7 +70,7 @@ class LockTest {
 
     Recording recording =
         RunRecorder.record(
-            Samples.read(directory, text), RunOptions.DEFAULT, TraceLevel.LAST, line -> {});
+            Samples.read(directory, text), RunOptions.DEFAULT, TraceLevel.LAST, _ -> {});
     ScenarioSpec again = Samples.read(directory, ScenarioWriter.write(recording.lock()));
 
     assertEquals(Optional.of(""), again.files().read("web.env"));
@@ -130,6 +130,6 @@ class LockTest {
   }
 
   private Recording recorded(String text, RunOptions options) {
-    return RunRecorder.record(Samples.read(directory, text), options, TraceLevel.OFF, line -> {});
+    return RunRecorder.record(Samples.read(directory, text), options, TraceLevel.OFF, _ -> {});
   }
 }

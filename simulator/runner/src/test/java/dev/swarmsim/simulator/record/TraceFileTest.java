@@ -88,7 +88,7 @@ class TraceFileTest {
 
   private Recording recorded(TraceLevel level) {
     return RunRecorder.record(
-        Samples.read(directory, Samples.LEADER_CRASH), RunOptions.DEFAULT, level, line -> {});
+        Samples.read(directory, Samples.LEADER_CRASH), RunOptions.DEFAULT, level, _ -> {});
   }
 
   private static Recording with(Recording recording, TraceBuffer buffer) {

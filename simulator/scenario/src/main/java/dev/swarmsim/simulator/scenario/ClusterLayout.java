@@ -123,26 +123,26 @@ public final class ClusterLayout {
             Optional.of(
                     "kubeadm init is not simulated, so spare machines need a cluster with at"
                         + " least one control plane")
-                .filter(problem ->
+                .filter(_ ->
                     managers.count() == 0
                         && spares.count() > 0
                         && orchestrator.has(Capability.ETCD_TOOLS)))
         .or(() ->
             orchestrator
                 .refusal(Capability.PLATFORMS, "\"platform\"")
-                .filter(refusal ->
+                .filter(_ ->
                     nodes().stream().anyMatch(node -> node.host().platform() != CpuPlatform.AMD64)))
         .or(() ->
             Optional.of(
                     "%s can have at most %d nodes, not %d"
                         .formatted(orchestrator.title(), orchestrator.maxNodes(), machines))
-                .filter(problem -> machines > orchestrator.maxNodes()));
+                .filter(_ -> machines > orchestrator.maxNodes()));
   }
 
   private Optional<String> problemOfStaticPods() {
     return imported()
         .filter(file -> staticPods && file.isManaged())
-        .map(file -> "a provider manages this cluster's control plane, so that has no static pods");
+        .map(_ -> "a provider manages this cluster's control plane, so that has no static pods");
   }
 
   private Optional<String> refusal(boolean needed, Capability capability, String subject) {

@@ -40,7 +40,7 @@ public sealed interface ContainerFault extends Fault {
                 "running containers hang: they ignore requests and signals, and fail health checks",
                 "{hang: web, for: 1m}"),
         FaultKind.of("registry", RegistryDown.class, v -> new RegistryDown(v.get(on)))
-            .key(down, fault -> "down")
+            .key(down, _ -> "down")
             .key(on, RegistryDown::target)
             .traits(LASTS)
             .random("{registry: down, on: {any: [all, workers, a-live-worker]}}")

@@ -205,7 +205,7 @@ public final class FaultKind<F extends Fault> {
     private final List<Binding<F, ?>> bindings = new ArrayList<>();
     private final List<Rule> rules = new ArrayList<>();
     private final EnumSet<Trait> traits = EnumSet.noneOf(Trait.class);
-    private Predicate<F> filter = fault -> true;
+    private Predicate<F> filter = _ -> true;
     private Optional<String> randomForm = Optional.empty();
     private Optional<Capability> needs = Optional.empty();
 

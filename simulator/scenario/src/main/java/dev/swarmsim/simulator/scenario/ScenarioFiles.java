@@ -48,7 +48,7 @@ public record ScenarioFiles(SortedMap<String, String> inline, Optional<Path> dir
    *     {@link FileText}
    */
   public Optional<String> open(String path) {
-    return open(path, (name, content) -> {});
+    return open(path, (_, _) -> {});
   }
 
   /**

@@ -72,7 +72,7 @@ public sealed interface SiteFault extends Fault {
                 "the paths of these nodes drop larger packets of overlay networks, as a VPN does",
                 "{mtu: all, size: 1420}"),
         FaultKind.of("nfs", NfsDown.class, v -> new NfsDown(v.get(on)))
-            .key(down, fault -> "down")
+            .key(down, _ -> "down")
             .key(on, NfsDown::target)
             .traits(LASTS, HEALABLE)
             .random("{nfs: down, on: {any: [all, all, a-live-worker]}}")
@@ -82,7 +82,7 @@ public sealed interface SiteFault extends Fault {
                     + " one hang",
                 "{nfs: down, for: 1m}"),
         FaultKind.of("log-collector", CollectorDown.class, v -> new CollectorDown(v.get(on)))
-            .key(down, fault -> "down")
+            .key(down, _ -> "down")
             .key(on, CollectorDown::target)
             .traits(LASTS, HEALABLE)
             .random("{log-collector: down, on: {any: [all, all, a-live-worker]}}")

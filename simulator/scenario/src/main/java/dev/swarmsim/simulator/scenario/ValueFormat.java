@@ -30,7 +30,7 @@ record ValueFormat<T>(
   static <T> ValueFormat<T> of(
       String syntax, Function<FaultField, Optional<T>> reader, Function<T, String> writer) {
     return new ValueFormat<>(
-        syntax, reader, writer, (value, change) -> Optional.of(value), value -> List.of());
+        syntax, reader, writer, (value, _) -> Optional.of(value), _ -> List.of());
   }
 
   ValueFormat<T> retargetedBy(Retargeter<T> other) {

@@ -40,7 +40,7 @@ final class FaultCatalogueTest {
     Step step = step(kind.example());
     var variants = new ArrayList<Action>(kind.simplifications((Fault) step.action()));
     var manager = new Target.Node(kind.name().startsWith("etcd") ? "cp5" : "m5");
-    variants.add(ActionTargets.mapped(step.action(), target -> manager));
+    variants.add(ActionTargets.mapped(step.action(), _ -> manager));
     if (kind.has(Trait.IN_TESTKIT)) {
       assertTrue(
           variants.addAll(kind.samples(Target.Group.LEADER)), "a required key needs samples");

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HostSetupTest {
   private static final ScenarioReader READER =
       ScenarioReader.of(
-          new Dialect(List.of(), line -> Optional.empty()),
+          new Dialect(List.of(), _ -> Optional.empty()),
           OrchestratorProfile.SWARM,
           OrchestratorProfile.KUBERNETES);
 

@@ -48,7 +48,7 @@ final class RandomSteps {
       boolean heals =
           action instanceof NodeFault.Slow
               || (action instanceof LinkFault link && link.endsByItself());
-      id.filter(named -> heals).ifPresent(healable::add);
+      id.filter(_ -> heals).ifPresent(healable::add);
     }
     return List.copyOf(steps);
   }

@@ -162,7 +162,7 @@ final class AcknowledgedWritesLast implements StepCheck {
     String id = event.kind().id(event.object());
     ObjectHistory object =
         objects.computeIfAbsent(
-            new ObjectId(event.kind(), id), unknown -> new ObjectHistory(event.kind(), id));
+            new ObjectId(event.kind(), id), _ -> new ObjectHistory(event.kind(), id));
     Optional<T> before = event.before();
     if (object.isAcknowledged() && object.removedIndex() == 0) {
       long version = before.map(known -> event.kind().meta(known).getVersion()).orElse(0L);

@@ -59,7 +59,7 @@ final class AgentsInSession extends StoreCheck {
       terms.put(talk.term(), leaderTerm);
     }
     ObservedSession session =
-        leaderTerm.sessions.computeIfAbsent(talk.nodeId(), node -> new ObservedSession());
+        leaderTerm.sessions.computeIfAbsent(talk.nodeId(), _ -> new ObservedSession());
     SwarmMessage message = talk.message();
     if (message.hasSessionRequest()) {
       session.request = talk;

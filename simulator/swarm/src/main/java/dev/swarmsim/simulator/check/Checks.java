@@ -85,7 +85,7 @@ public final class Checks {
           new Kind(
               MemberOwner.CHECK,
               "a running manager's Raft member belongs to that node",
-              (shared, violations) -> () -> MemberOwner.CHECK));
+              (_, _) -> () -> MemberOwner.CHECK));
 
   /** The built-in checks, in report order: Raft's, then Swarm's. */
   public static final List<Kind> ALL =

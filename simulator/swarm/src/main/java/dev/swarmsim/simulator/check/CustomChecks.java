@@ -58,7 +58,7 @@ public final class CustomChecks {
     return new Checks.Kind(
         name,
         sample.about(),
-        (shared, violations) -> new CustomCheckAdapter((CustomCheck) factory.get(), violations));
+        (_, violations) -> new CustomCheckAdapter((CustomCheck) factory.get(), violations));
   }
 
   /** Of two rows with the same name and description, the later one counts. */

@@ -55,7 +55,7 @@ final class DesiredTasks {
 
     private void count(Task task, int by) {
       String place = perNode ? "node " + task.getNodeId() : "slot " + task.getSlot();
-      List<String> ids = byPlace.computeIfAbsent(place, key -> new ArrayList<>(1));
+      List<String> ids = byPlace.computeIfAbsent(place, _ -> new ArrayList<>(1));
       if (by > 0 ? ids.add(task.getId()) : ids.remove(task.getId())) {
         countByNode.merge(task.getNodeId(), by, (a, b) -> a + b == 0 ? null : a + b);
       }
@@ -136,7 +136,7 @@ final class DesiredTasks {
       ServiceSpec spec = service.get().getSpec();
       services
           .computeIfAbsent(
-              task.getServiceId(), id -> new OfService(spec.hasGlobal() || spec.hasGlobalJob()))
+              task.getServiceId(), _ -> new OfService(spec.hasGlobal() || spec.hasGlobalJob()))
           .count(task, by);
       changed.add(task.getServiceId());
     }

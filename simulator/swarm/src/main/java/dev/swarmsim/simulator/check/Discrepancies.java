@@ -45,10 +45,9 @@ final class Discrepancies {
     if (known != null && --known.timer.users == 0) {
       timers.remove(known.timer.index);
     }
-    Map<String, Discrepancy> ofService =
-        byService.computeIfAbsent(serviceId, id -> new HashMap<>());
+    Map<String, Discrepancy> ofService = byService.computeIfAbsent(serviceId, _ -> new HashMap<>());
     if (text.isPresent()) {
-      Timer timer = timers.computeIfAbsent(commit.index(), index -> new Timer(commit));
+      Timer timer = timers.computeIfAbsent(commit.index(), _ -> new Timer(commit));
       timer.users++;
       ofService.put(nodeId, new Discrepancy(text.get(), timer));
     } else {

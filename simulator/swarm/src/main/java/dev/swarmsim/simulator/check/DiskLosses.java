@@ -58,7 +58,7 @@ final class DiskLosses {
 
   /** Compares a starting member's recovered log with what it had synced. */
   void started(MemberStart start) {
-    Disk disk = disks.computeIfAbsent(start.member(), member -> new Disk());
+    Disk disk = disks.computeIfAbsent(start.member(), _ -> new Disk());
     current.put(start.node(), disk);
     Fingerprints found = shared.raft().log(start.node());
     if (disk.log != null) {

@@ -129,7 +129,7 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
       pending.clear();
     }
     for (StoreEvent<?> event : commit.events()) {
-      event.about(ObjectKind.CLUSTER).ifPresent(change -> pending.clear());
+      event.about(ObjectKind.CLUSTER).ifPresent(_ -> pending.clear());
     }
     eachTask(
         commit,
@@ -155,7 +155,7 @@ final class HistoryLimit extends StoreCheck implements StepCheck {
       for (Task task : commit.store().tasksOfService(serviceId)) {
         Place place = Place.of(task);
         if (pending.containsKey(place)) {
-          slots.computeIfAbsent(place, key -> new ArrayList<>(1)).add(task);
+          slots.computeIfAbsent(place, _ -> new ArrayList<>(1)).add(task);
         }
       }
     }

@@ -30,7 +30,7 @@ final class NoOvercommit extends StoreCheck {
                 .filter(task -> task.getSpec().getReservations().getSerializedSize() > 0)
                 .ifPresent(task ->
                     newcomers
-                        .computeIfAbsent(task.getNodeId(), id -> Resources.newBuilder())
+                        .computeIfAbsent(task.getNodeId(), _ -> Resources.newBuilder())
                         .mergeFrom(task.getSpec().getReservations())));
     newcomers.forEach((nodeId, reserved) ->
         commit

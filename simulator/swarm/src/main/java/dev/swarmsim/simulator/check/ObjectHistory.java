@@ -92,7 +92,7 @@ final class ObjectHistory {
   private <T> Optional<String> missing(StoreView store, ObjectKind<T> ofKind) {
     Optional<T> there = store.get(ofKind, id);
     if (removedIndex > 0) {
-      return there.map(object -> "still has it, though it was removed in entry " + removedIndex);
+      return there.map(_ -> "still has it, though it was removed in entry " + removedIndex);
     }
     if (there.isEmpty()) {
       return Optional.of("does not have it");

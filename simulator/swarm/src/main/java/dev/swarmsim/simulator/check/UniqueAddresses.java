@@ -92,7 +92,7 @@ final class UniqueAddresses extends StoreCheck {
 
   private void allocate(List<String> addresses, String owner, SortedSet<String> allocated) {
     for (String address : addresses) {
-      owners.computeIfAbsent(address, key -> new TreeSet<>()).add(owner);
+      owners.computeIfAbsent(address, _ -> new TreeSet<>()).add(owner);
       allocated.add(address);
     }
   }
@@ -100,7 +100,7 @@ final class UniqueAddresses extends StoreCheck {
   private void release(String address, String owner) {
     owners.computeIfPresent(
         address,
-        (key, holders) -> {
+        (_, holders) -> {
           holders.remove(owner);
           return holders.isEmpty() ? null : holders;
         });

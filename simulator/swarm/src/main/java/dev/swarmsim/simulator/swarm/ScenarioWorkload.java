@@ -24,7 +24,7 @@ public record ScenarioWorkload(ScenarioBehaviours written, Optional<SwarmFile> i
   public Behaviour of(Task task) {
     Behaviour given = written.of(task);
     return imported
-        .filter(file -> given.equals(Behaviour.standard()))
+        .filter(_ -> given.equals(Behaviour.standard()))
         .map(file -> file.observed(given, task))
         .orElse(given);
   }

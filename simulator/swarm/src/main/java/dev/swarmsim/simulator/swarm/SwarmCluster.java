@@ -281,14 +281,14 @@ public final class SwarmCluster implements SimCluster {
   public ObjectDrawing drawOn(DiagramCanvas canvas) {
     var drawing = new SwarmDrawing(canvas, world, reasons);
     watchedBy(drawing);
-    world.machines().running().listen((service, by) -> canvas.containersChanged());
+    world.machines().running().listen((_, _) -> canvas.containersChanged());
     return drawing;
   }
 
   @Override
   public List<String> assumptions() {
     var found = new ArrayList<String>();
-    for (ContainerLifecycle one : new Troubles(world).containersOf(task -> true)) {
+    for (ContainerLifecycle one : new Troubles(world).containersOf(_ -> true)) {
       String service = one.task().getServiceAnnotations().getName() + ": ";
       if (one.task().hasJobIteration()) {
         one.describeAssumption().ifPresent(text -> found.add(service + text));

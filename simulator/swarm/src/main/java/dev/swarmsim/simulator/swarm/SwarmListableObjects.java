@@ -78,7 +78,7 @@ final class SwarmListableObjects extends ListableObjects implements SwarmObserve
     List<String> named = arguments.subList(2, arguments.size());
     Predicate<Item> selects;
     switch (noun + " " + arguments.get(1).replace("list", "ls")) {
-      case "service ls", "secret ls", "config ls" -> selects = item -> true;
+      case "service ls", "secret ls", "config ls" -> selects = _ -> true;
       case "stack ls" -> selects = item -> item.labels().containsKey(Namespace.LABEL);
       case "stack services", "stack ps" ->
           selects = item -> named.contains(item.labels().getOrDefault(Namespace.LABEL, ""));

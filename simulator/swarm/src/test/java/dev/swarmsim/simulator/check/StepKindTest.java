@@ -98,11 +98,9 @@ class StepKindTest {
   private Checks oneCheckForEachKind() {
     List<Checks.Kind> kinds =
         Stream.of(StepKind.values())
-            .map(kind ->
-                new Checks.Kind(
-                    kind.name(), "", (shared, violations) -> new Reader(kind, notified)))
+            .map(kind -> new Checks.Kind(kind.name(), "", (_, _) -> new Reader(kind, notified)))
             .toList();
-    var made = new Checks(kinds.stream().map(Checks.Kind::name).toList(), kinds, violation -> {});
+    var made = new Checks(kinds.stream().map(Checks.Kind::name).toList(), kinds, _ -> {});
     made.started(new MemberStart(0, "m1", raft.id(), History.GROUP, initial));
     return made;
   }

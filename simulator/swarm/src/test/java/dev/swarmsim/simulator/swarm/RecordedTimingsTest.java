@@ -193,9 +193,7 @@ class RecordedTimingsTest {
       for (long seed = 1; seed <= SEEDS; seed++) {
         play.apply(seed)
             .forEach((what, seconds) ->
-                simulated
-                    .computeIfAbsent(key(trial, what), unseen -> new ArrayList<>())
-                    .add(seconds));
+                simulated.computeIfAbsent(key(trial, what), _ -> new ArrayList<>()).add(seconds));
       }
     });
     simulated.values().forEach(times -> times.sort(null));

@@ -188,7 +188,7 @@ final class TimedSwarm {
 
   /** Lists the nodes on a node at every poll. True once a request has failed. */
   boolean hasGivenUp(String node) {
-    var _ = ask(node).whenComplete((reply, failure) -> failedOnce |= failure != null);
+    var _ = ask(node).whenComplete((_, failure) -> failedOnce |= failure != null);
     return failedOnce;
   }
 

@@ -64,7 +64,7 @@ public class TCompletableFuture<T> implements TCompletionStage<T>, TFuture<T> {
     int half = (count + 1) / 2;
     var left = count <= 2 ? futures[0] : allOf(Arrays.copyOf(futures, half));
     var right = count <= 3 ? futures[count - 1] : allOf(Arrays.copyOfRange(futures, half, count));
-    return left.thenCombine(right, (first, second) -> null);
+    return left.thenCombine(right, (_, _) -> null);
   }
 
   public boolean complete(T result) {

@@ -95,6 +95,6 @@ public record Assumption(AssumptionForm form, List<String> arguments) {
     Iterator<String> next = arguments.iterator();
     return PLACEHOLDER
         .matcher(form.template())
-        .replaceAll(word -> Matcher.quoteReplacement(next.next()));
+        .replaceAll(_ -> Matcher.quoteReplacement(next.next()));
   }
 }

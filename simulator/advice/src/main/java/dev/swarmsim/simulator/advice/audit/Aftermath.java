@@ -64,7 +64,7 @@ public record Aftermath(
   /** Explains a rollout that has not finished. */
   public Optional<String> unfinished(Harm.Subject workload) {
     return harmed(workload, Harm.Kind.PROGRESS, Harm.Kind.REPLICAS)
-        .map(any -> "the rollout never finishes: " + reasons.apply(workload));
+        .map(_ -> "the rollout never finishes: " + reasons.apply(workload));
   }
 
   /** Returns a clause if no replica of a workload has stopped serving. */

@@ -285,8 +285,7 @@ public final class AuditReport {
 
   private void addWaivers(List<Block> blocks) {
     var ids = new LinkedHashMap<Waiver, List<String>>();
-    waived.forEach(
-        (id, one) -> ids.computeIfAbsent(one.waiver(), key -> new ArrayList<>()).add(id));
+    waived.forEach((id, one) -> ids.computeIfAbsent(one.waiver(), _ -> new ArrayList<>()).add(id));
     if (!ids.isEmpty() || !unused.isEmpty()) {
       blocks.add(new Block.Heading("Waived"));
     }

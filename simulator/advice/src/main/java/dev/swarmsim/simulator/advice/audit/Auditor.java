@@ -169,8 +169,7 @@ public final class Auditor {
       Map<String, Severity> known =
           earlier.stream()
               .filter(one -> !(one.proof() instanceof Weakness.Unexamined))
-              .collect(
-                  Collectors.toMap(Weakness::id, Weakness::severity, (first, second) -> first));
+              .collect(Collectors.toMap(Weakness::id, Weakness::severity, (first, _) -> first));
       var open = new ArrayList<Weakness>();
       for (Weakness suspect : suspects) {
         Optional<Waiver> waiver =

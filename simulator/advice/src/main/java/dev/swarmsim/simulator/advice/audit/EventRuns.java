@@ -45,7 +45,7 @@ final class EventRuns {
     for (List<Weakness> batch : batches) {
       eventOf(batch)
           .map(EventRuns::key)
-          .ifPresent(key -> suspects.computeIfAbsent(key, any -> new ArrayList<>()).addAll(batch));
+          .ifPresent(key -> suspects.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(batch));
     }
   }
 
@@ -64,7 +64,7 @@ final class EventRuns {
   /** Starts the run of an event, unless it has one. */
   CompletableFuture<Result> start(Event event) {
     return started.computeIfAbsent(
-        key(event), any -> CompletableFuture.supplyAsync(() -> play(event), executor));
+        key(event), _ -> CompletableFuture.supplyAsync(() -> play(event), executor));
   }
 
   private Result play(Event event) {

@@ -110,7 +110,7 @@ public final class ProcedureLog {
     Map<String, I> gaps =
         impacts.stream()
             .filter(one -> one.hasGap() && one.after() > 0)
-            .collect(Collectors.toMap(ServiceImpact::name, one -> one, (first, namesake) -> first));
+            .collect(Collectors.toMap(ServiceImpact::name, one -> one, (first, _) -> first));
     for (Harm harm : harms) {
       I gap = harm.is(Harm.Kind.GAP) ? gaps.get(harm.subject().name()) : null;
       findings.add(
@@ -132,7 +132,7 @@ public final class ProcedureLog {
             .collect(Collectors.toSet());
     for (I impact : impacts) {
       waited(impact.name())
-          .filter(any -> !harmed.contains(impact.name()))
+          .filter(_ -> !harmed.contains(impact.name()))
           .map(Harm.Reason::text)
           .ifPresent(text ->
               findings.add(

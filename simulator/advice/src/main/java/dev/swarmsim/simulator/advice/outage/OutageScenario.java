@@ -105,7 +105,7 @@ public final class OutageScenario {
         ScenarioWriter.write(
             scenario,
             new ScenarioComments(notes, comments),
-            clusterPath.filter(path -> start.equals(imported)));
+            clusterPath.filter(_ -> start.equals(imported)));
     notes.addFirst(
         "read %s: %s and %s"
             .formatted(

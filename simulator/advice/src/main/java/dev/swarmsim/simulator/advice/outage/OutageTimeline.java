@@ -157,7 +157,7 @@ public final class OutageTimeline {
       Optional<Long> untilNanos) {
     Optional<Integer> one = counted ? Optional.of(1) : Optional.empty();
     events
-        .computeIfAbsent(workload + " " + reason, key -> new ArrayList<>())
+        .computeIfAbsent(workload + " " + reason, _ -> new ArrayList<>())
         .add(new SeenEvent(event.nanos(), 0, workload, reason, warning, one, untilNanos, 0));
   }
 
@@ -190,7 +190,7 @@ public final class OutageTimeline {
                 first.workload(),
                 first.reason(),
                 first.warning(),
-                first.replicas().map(one -> count),
+                first.replicas().map(_ -> count),
                 first.untilNanos().map(timeOf::applyAsLong),
                 0));
       }
@@ -220,7 +220,7 @@ public final class OutageTimeline {
 
   /** Names something that happened and that no step repeats, under a phrase for its sort. */
   public void omit(String sort, String name) {
-    omitted.computeIfAbsent(sort, unknown -> new TreeSet<>()).add(name);
+    omitted.computeIfAbsent(sort, _ -> new TreeSet<>()).add(name);
   }
 
   /** Adds what follows from all events together, and sorts by time. */

@@ -150,7 +150,7 @@ public record LossOutcome(
   /** Returns the lasting harm in words, such as "quorum lost" and "web 4/6". */
   public List<String> harm() {
     return Stream.of(
-            Stream.of("quorum lost").filter(any -> !quorum()),
+            Stream.of("quorum lost").filter(_ -> !quorum()),
             shortages().stream().map(Shortage::brief),
             others().stream().map(Harm::effect))
         .flatMap(texts -> texts)

@@ -122,7 +122,7 @@ public final class Losses {
       state
           .label(node, label)
           .filter(value -> !value.isEmpty() && state.isUp(node))
-          .ifPresent(value -> byValue.computeIfAbsent(value, key -> new ArrayList<>()).add(node));
+          .ifPresent(value -> byValue.computeIfAbsent(value, _ -> new ArrayList<>()).add(node));
     }
     if (byValue.isEmpty()) {
       SortedSet<String> known = labels(state);

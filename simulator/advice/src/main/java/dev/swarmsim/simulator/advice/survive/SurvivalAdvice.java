@@ -134,9 +134,7 @@ public final class SurvivalAdvice<N> {
                 : one.outcome().tone() == Tone.GOOD
                     ? "all recover"
                     : findings(one.outcome()).isEmpty() ? "undecided" : "as when each fails alone";
-        folded
-            .computeIfAbsent(new Fold(kind, reason), fold -> new ArrayList<>())
-            .add(one.outcome());
+        folded.computeIfAbsent(new Fold(kind, reason), _ -> new ArrayList<>()).add(one.outcome());
       }
     }
     folded.forEach((fold, outcomes) -> rows.add(row(fold, outcomes)));

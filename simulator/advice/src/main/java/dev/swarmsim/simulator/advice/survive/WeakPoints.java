@@ -71,7 +71,7 @@ final class WeakPoints {
               sentences::add,
               () ->
                   byReason
-                      .computeIfAbsent(shortage.reason(), reason -> new ArrayList<>())
+                      .computeIfAbsent(shortage.reason(), _ -> new ArrayList<>())
                       .add(shortage.brief()));
     }
     byReason.forEach((reason, names) ->

@@ -28,7 +28,7 @@ class CheckRunsTest {
 
   private AuditedCopy recording(AuditedCopy copy) {
     InvocationHandler handler =
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals("play")) {
             played.add((Event) arguments[0]);
           }

@@ -105,7 +105,7 @@ class CommandsAgreeTest {
     Advice check =
         new Auditor(new Auditor.Request(List.of(), List.of(), true), Runnable::run)
             .check(advisor.audit(opened, List.of("zone")))
-            .advice("", id -> "");
+            .advice("", _ -> "");
     LossStudy<N> study = advisor.losses(opened);
     int compared = 0;
     for (Map<?, ?> event : items(check.data(), "events")) {

@@ -32,8 +32,7 @@ class JudgeTest {
         level(after),
         traits.contains("updated"),
         traits.contains("gap") ? OptionalLong.of(5) : OptionalLong.empty(),
-        () ->
-            WHY.dependingOn(Optional.of("an autoscaler").filter(any -> traits.contains("doubt"))));
+        () -> WHY.dependingOn(Optional.of("an autoscaler").filter(_ -> traits.contains("doubt"))));
   }
 
   private static String kinds(Observation... seen) {

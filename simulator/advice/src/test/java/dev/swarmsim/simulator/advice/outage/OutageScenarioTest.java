@@ -376,7 +376,7 @@ class OutageScenarioTest {
             expect: {seen: [{time: 1m, that: time > 1m}]}
             """);
 
-    ScenarioSpec tried = new OutageTrials(note -> {}, () -> false).best(draft);
+    ScenarioSpec tried = new OutageTrials(_ -> {}, () -> false).best(draft);
 
     assertContains(
         "it has tested nothing", assertVerdict("undecided", ScenarioWriter.write(tried)));

@@ -58,7 +58,7 @@ public final class Tar {
   /** Unpacks an archive that is held as {@link FileContent}. */
   public static SortedMap<String, String> read(String archive, ArchiveBudget budget) {
     try {
-      return read(FileContent.open(archive), budget, path -> false);
+      return read(FileContent.open(archive), budget, _ -> false);
     } catch (IOException malformed) {
       throw unreadable(malformed);
     }
@@ -206,7 +206,7 @@ public final class Tar {
 
   /** Packs a tree and returns the archive as {@link FileContent}. */
   public static String write(SortedMap<String, String> files) {
-    return write(files, path -> 0);
+    return write(files, _ -> 0);
   }
 
   /**

@@ -143,7 +143,7 @@ final class TemplateExecution {
       case null -> Collections.emptyIterator();
       case List<?> list -> indexed(list.size(), i -> list.get((int) i));
       case Map<?, ?> map -> {
-        map.forEach((key, entry) -> budget.step());
+        map.forEach((_, _) -> budget.step());
         yield new TreeMap<Object, Object>(map).entrySet().iterator();
       }
       case Long number -> indexed(number, i -> i);

@@ -77,7 +77,7 @@ class ArchiveFilesTest {
     Path file = Files.write(directory.resolve("archive"), archive);
     var contents = new ArrayList<String>();
     ArchiveFiles.read(
-        file, (path, modified, content) -> contents.add(new String(content.readAllBytes(), UTF_8)));
+        file, (_, _, content) -> contents.add(new String(content.readAllBytes(), UTF_8)));
     return contents;
   }
 

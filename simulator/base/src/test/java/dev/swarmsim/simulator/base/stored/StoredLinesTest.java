@@ -110,7 +110,7 @@ class StoredLinesTest {
     Path file = Files.write(directory.resolve("lines.jsonl"), content);
     var found = new ArrayList<StoredLines.Line>();
     try (StoredLines lines = StoredLines.open(file)) {
-      Stream.iterate(lines.next(), Optional::isPresent, line -> next(lines))
+      Stream.iterate(lines.next(), Optional::isPresent, _ -> next(lines))
           .forEach(line -> found.add(line.orElseThrow()));
     }
     return found;

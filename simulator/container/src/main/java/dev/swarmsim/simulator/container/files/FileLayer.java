@@ -26,9 +26,7 @@ public final class FileLayer implements FileStore {
     switch (change.kind()) {
       case WRITE -> entries.put(change.path(), new StringBuilder(change.text()));
       case APPEND ->
-          entries
-              .computeIfAbsent(change.path(), absent -> new StringBuilder())
-              .append(change.text());
+          entries.computeIfAbsent(change.path(), _ -> new StringBuilder()).append(change.text());
       case DELETE -> entries.remove(change.path());
     }
     String path = UnixPaths.resolve("/", change.path());
@@ -39,7 +37,7 @@ public final class FileLayer implements FileStore {
   }
 
   private void changed(String path, long timeNanos) {
-    times.compute(path, (same, old) -> has(path) ? timeNanos : null);
+    times.compute(path, (_, _) -> has(path) ? timeNanos : null);
   }
 
   @Override

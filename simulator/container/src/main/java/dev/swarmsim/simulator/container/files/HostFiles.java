@@ -106,7 +106,7 @@ public final class HostFiles {
       return;
     }
     fresh.removeIf(directory -> UnixPaths.isIn(directory, path));
-    List<Mark> known = marks.computeIfAbsent(path, first -> new ArrayList<>());
+    List<Mark> known = marks.computeIfAbsent(path, _ -> new ArrayList<>());
     if (known.isEmpty() || !known.getLast().gap().isAtLeast(gap.effect())) {
       known.add(new Mark(gap, nowNanos));
     }
@@ -185,7 +185,7 @@ public final class HostFiles {
     return new FileStore() {
       @Override
       public void apply(FileChange change) {
-        HostFiles.this.apply(change, own -> {});
+        HostFiles.this.apply(change, _ -> {});
       }
 
       private FileStore at(String path) {

@@ -68,13 +68,13 @@ public final class ActiveContainers {
 
   private void addEndpoints(ContainerLifecycle lifecycle, Container container) {
     for (HostModePort port : HostModePort.of(container.task())) {
-      byHostPort.computeIfAbsent(port, key -> new ArrayList<>(1)).add(lifecycle);
+      byHostPort.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(lifecycle);
     }
     eachAddress(
         container.task(),
         (networkId, address) -> {
-          NetworkUse use = byNetwork.computeIfAbsent(networkId, id -> new NetworkUse());
-          use.byAddress.computeIfAbsent(address, key -> new ArrayList<>(1)).add(lifecycle);
+          NetworkUse use = byNetwork.computeIfAbsent(networkId, _ -> new NetworkUse());
+          use.byAddress.computeIfAbsent(address, _ -> new ArrayList<>(1)).add(lifecycle);
           LocalNetworks.BRIDGE_SUBNET
               .offset(address)
               .ifPresent(at -> use.bridgeOffsets.set((int) at));

@@ -211,7 +211,7 @@ public final class ContainerRuntime {
 
   /** Detaches the daemon's listeners. */
   public void daemonGone() {
-    platform.listen((container, action) -> {});
+    platform.listen((_, _) -> {});
     tasks.daemonGone();
     standalone.daemonGone();
   }

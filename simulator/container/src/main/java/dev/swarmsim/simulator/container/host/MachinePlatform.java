@@ -37,10 +37,10 @@ public final class MachinePlatform implements ContainerPlatform {
   private final RandomStreams streams;
   private final ImageStore images = new ImageStore();
   private final HostFiles files = new HostFiles();
-  private BiConsumer<Container, String> listener = (container, action) -> {};
+  private BiConsumer<Container, String> listener = (_, _) -> {};
   private Optional<MachineNetwork> network = Optional.empty();
   private RegistryDirectory registries = new RegistryDirectory();
-  private Consumer<Network> networkCheck = network -> {};
+  private Consumer<Network> networkCheck = _ -> {};
   private final Volumes volumes;
   private final RemoteServers servers;
   private Optional<SharedMemory> sharedMemory = Optional.empty();
@@ -150,7 +150,7 @@ public final class MachinePlatform implements ContainerPlatform {
 
   /** Returns the daemon's access to registries. */
   public RegistryAccess registryAccess() {
-    return new RegistryAccess(containerHost(event -> {}, task -> {}, task -> Map.of()));
+    return new RegistryAccess(containerHost(_ -> {}, _ -> {}, _ -> Map.of()));
   }
 
   /** Sets the check that rejects a swarm network which this machine cannot create. */

@@ -55,7 +55,7 @@ public final class RemoteServers {
   /** The containers that wait for an NFS server, and whether all such mounts are soft. */
   private final Map<ContainerLifecycle, Boolean> waiting = new LinkedHashMap<>();
 
-  private BiPredicate<String, Integer> lost = (host, port) -> false;
+  private BiPredicate<String, Integer> lost = (_, _) -> false;
 
   RemoteServers(Volumes volumes) {
     this.volumes = volumes;

@@ -51,7 +51,7 @@ public final class StandaloneContainer implements HostContainer {
     this.listener = listener;
     this.lifecycle =
         new ContainerLifecycle(
-            platform.containerHost(this::onEvent, task -> running(), task -> Map.of()),
+            platform.containerHost(this::onEvent, _ -> running(), _ -> Map.of()),
             plan,
             platform.behaviour(plan.task()),
             streamNames);

@@ -19,7 +19,7 @@ public final class StandaloneContainers {
   private static final int UNAVAILABLE = 503;
 
   private final ContainerPlatform platform;
-  private final ActiveContainers active = new ActiveContainers((container, by) -> {});
+  private final ActiveContainers active = new ActiveContainers((_, _) -> {});
 
   /** By id, oldest first. */
   private final Map<String, StandaloneContainer> containers = new LinkedHashMap<>();
@@ -127,7 +127,7 @@ public final class StandaloneContainers {
           changed.run();
         });
     return own.create(platform.command(plan.task()))
-        .thenApply(done -> {
+        .thenApply(_ -> {
           containers.put(own.container().id(), own);
           byName.put(own.container().name(), own);
           countImage(own, 1);

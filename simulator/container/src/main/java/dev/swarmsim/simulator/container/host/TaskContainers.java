@@ -37,8 +37,8 @@ public final class TaskContainers {
   /** The number of containers created on this machine for each service slot. */
   private final Map<String, Integer> countBySlot = new HashMap<>();
 
-  private Consumer<ContainerEvent> listener = event -> {};
-  private Function<Task, Map<String, String>> payloads = task -> Map.of();
+  private Consumer<ContainerEvent> listener = _ -> {};
+  private Function<Task, Map<String, String>> payloads = _ -> Map.of();
 
   /**
    * Creates an empty set of task containers.
@@ -48,7 +48,7 @@ public final class TaskContainers {
   public TaskContainers(
       ContainerPlatform platform, Volumes volumes, Supplier<HostPorts> hostPorts) {
     this.platform = platform;
-    this.host = platform.containerHost(this::onEvent, task -> {}, task -> payloads.apply(task));
+    this.host = platform.containerHost(this::onEvent, _ -> {}, task -> payloads.apply(task));
     this.volumes = volumes;
     this.hostPorts = hostPorts;
   }
@@ -65,7 +65,7 @@ public final class TaskContainers {
 
   /** Detaches the agent, which gets no result for its operations in progress. */
   public void daemonGone() {
-    listener = event -> {};
+    listener = _ -> {};
   }
 
   private void onEvent(ContainerEvent event) {
@@ -118,7 +118,7 @@ public final class TaskContainers {
   }
 
   private ContainerLifecycle lifecycle(Task task) {
-    return byTask.computeIfAbsent(task.getId(), id -> newLifecycle(task));
+    return byTask.computeIfAbsent(task.getId(), _ -> newLifecycle(task));
   }
 
   private ContainerLifecycle newLifecycle(Task task) {
@@ -143,7 +143,7 @@ public final class TaskContainers {
 
   /** Replaces the state of an existing container. */
   public void replace(Container container) {
-    byTask.get(container.task().getId()).edit(known -> container);
+    byTask.get(container.task().getId()).edit(_ -> container);
   }
 
   /** Starts the container that was prepared. */

@@ -172,7 +172,7 @@ final class ContainerEndpoints {
             known -> with(known, name(network), attachment, withAliases(known, network, settings)));
       }
       Container joined = join(own.container(), network, settings);
-      own.edit(known -> joined);
+      own.edit(_ -> joined);
     }
     Task task = own.container().task().toBuilder().setEndpoint(ports(own.container())).build();
     own.edit(known -> known.with(task));
@@ -375,7 +375,7 @@ final class ContainerEndpoints {
         container.hasOwnPorts()
             ? joined.task()
             : joined.task().toBuilder().setEndpoint(ports(joined)).build();
-    own.edit(now -> joined.with(task));
+    own.edit(_ -> joined.with(task));
     if (container.state().alive()) {
       host.attached(own.container());
       publish("connect", network, own);

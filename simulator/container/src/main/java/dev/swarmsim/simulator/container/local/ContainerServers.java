@@ -149,7 +149,7 @@ public final class ContainerServers {
             || (container.program().surelyListensOn(route.port())
                 && !hasMounts(container)
                 && !hasConfiguration(files));
-    return Optional.of(HttpReply.text(404, "404 Not Found\n")).filter(any -> isKnown && !ofImage);
+    return Optional.of(HttpReply.text(404, "404 Not Found\n")).filter(_ -> isKnown && !ofImage);
   }
 
   private static boolean hasMounts(ContainerLifecycle container) {

@@ -142,7 +142,7 @@ public final class NodeContainers implements EngineContainers {
       CompletableFuture<String> earlier = creating.get(named.name());
       if (earlier != null) {
         // The name is free again if the earlier creation fails.
-        return earlier.handle((id, failure) -> plan).thenCompose(this::create);
+        return earlier.handle((_, _) -> plan).thenCompose(this::create);
       }
       var checks = CreateChecks.of(named, containers().platform().plan());
       checks.beforeImage(containers().platform().files());
@@ -216,10 +216,7 @@ public final class NodeContainers implements EngineContainers {
         case RUNNING -> CompletableFuture.completedFuture(false);
         case PAUSED -> CompletableFuture.failedFuture(ContainerErrors.startsPaused());
         case CREATED, RESTARTING, EXITED ->
-            endpoints
-                .refresh(container)
-                .thenCompose(found -> container.start())
-                .thenApply(done -> true);
+            endpoints.refresh(container).thenCompose(_ -> container.start()).thenApply(_ -> true);
       };
     });
   }
@@ -239,7 +236,7 @@ public final class NodeContainers implements EngineContainers {
       events.publish(before, "kill", Map.of("signal", Signal.stopping(found.lifecycle())));
       return found
           .stop(grace)
-          .thenApply(code -> {
+          .thenApply(_ -> {
             events.publish(before, "stop", Map.of());
             return true;
           });
@@ -256,8 +253,8 @@ public final class NodeContainers implements EngineContainers {
     }
     String id = container.container().id();
     return stop(id, graceNanos)
-        .thenCompose(stopped -> start(id))
-        .thenAccept(done -> events.publish(container.container(), "restart", Map.of()));
+        .thenCompose(_ -> start(id))
+        .thenAccept(_ -> events.publish(container.container(), "restart", Map.of()));
   }
 
   @Override
@@ -340,7 +337,7 @@ public final class NodeContainers implements EngineContainers {
         case NEXT_EXIT -> found.lifecycle().nextEnd();
         case REMOVED -> {
           if (found instanceof StandaloneContainer own) {
-            yield own.removal().thenApply(gone -> own.container().exitCode());
+            yield own.removal().thenApply(_ -> own.container().exitCode());
           }
           yield now.state() == Container.State.EXITED ? exitCode(now) : found.lifecycle().nextEnd();
         }

@@ -102,7 +102,7 @@ public final class NodeNetworks implements EngineNetworks {
       all.put(network.getId(), new NetworkInfo(network, true, Optional.empty()));
     }
     for (LocalNetworks.Overlay overlay : onMachine().overlays()) {
-      all.computeIfAbsent(overlay.network().getId(), id -> describeOverlay.apply(overlay));
+      all.computeIfAbsent(overlay.network().getId(), _ -> describeOverlay.apply(overlay));
     }
     onMachine().own().forEach(own -> all.put(own.getId(), describeLocal.apply(own)));
     return List.copyOf(all.values());
@@ -174,7 +174,7 @@ public final class NodeNetworks implements EngineNetworks {
     return new NetworkInfo.Attachment(
         "ingress-sbox",
         "gateway_ingress-sbox",
-        AddressAllocator.next(bridge, false, address -> false, "").orElse(""));
+        AddressAllocator.next(bridge, false, _ -> false, "").orElse(""));
   }
 
   /**

@@ -136,7 +136,7 @@ public final class NodeRegistries implements EngineRegistries {
     return image
         .pulling()
         .error()
-        .filter(words -> !image.missing())
+        .filter(_ -> !image.missing())
         .map(words -> new EngineException(500, words))
         .orElseGet(() -> ContainerErrors.pullDenied(name.repository()));
   }
@@ -219,7 +219,7 @@ public final class NodeRegistries implements EngineRegistries {
   }
 
   private <T> CompletableFuture<T> after(long nanos, Supplier<T> result) {
-    return operations.submitAsync(() -> host.sleep(nanos)).thenApply(slept -> result.get());
+    return operations.submitAsync(() -> host.sleep(nanos)).thenApply(_ -> result.get());
   }
 
   private void publish(String action, String reference, ImageName name) {

@@ -61,29 +61,28 @@ final class LogDrivers {
   private static final Map<String, Kind> KINDS =
       Map.of(
           "json-file",
-          new Kind(
-              TAGGED + "max-file|max-size|compress", UNKNOWN, options -> {}, LogDrivers::jsonFile),
+          new Kind(TAGGED + "max-file|max-size|compress", UNKNOWN, _ -> {}, LogDrivers::jsonFile),
           "local",
           new Kind(
               "max-file|max-size|compress",
               "unknown log opt '%s' for log driver %s",
-              options -> {},
+              _ -> {},
               options -> local(options, "")),
           "journald",
-          new Kind(ATTRIBUTES + "|tag", UNKNOWN, options -> {}, options -> {}),
+          new Kind(ATTRIBUTES + "|tag", UNKNOWN, _ -> {}, _ -> {}),
           "syslog",
           new Kind(
               TAGGED + "syslog-(address|facility|format|tls-(ca-cert|cert|key|skip-verify))",
               UNKNOWN,
               LogDrivers::syslog,
-              options -> {}),
+              _ -> {}),
           "gelf",
           new Kind(
               TAGGED
                   + "gelf-(address|compression-(level|type)|tcp-(max-reconnect|reconnect-delay))",
               "unknown log opt \"%s\" for %s log driver",
               LogDrivers::gelf,
-              options -> {}),
+              _ -> {}),
           "fluentd",
           new Kind(
               TAGGED
@@ -91,7 +90,7 @@ final class LogDrivers {
                   + "|retry-wait|sub-second-precision)",
               UNKNOWN,
               LogDrivers::fluentd,
-              options -> {}),
+              _ -> {}),
           "awslogs",
           new Kind(
               "tag|awslogs-(region|endpoint|group|stream|create-group|datetime-format"
@@ -99,22 +98,22 @@ final class LogDrivers {
                   + "|max-buffered-events)",
               UNKNOWN,
               LogDrivers::awslogs,
-              options -> {}),
+              _ -> {}),
           "gcplogs",
           new Kind(
               ATTRIBUTES + "|gcp-(project|log-cmd|meta-(zone|name|id))",
               "\"%s\" is not a valid option for the %s driver",
-              options -> {},
-              options -> {}),
+              _ -> {},
+              _ -> {}),
           "logentries",
-          new Kind(".*", UNKNOWN, LogDrivers::logentries, options -> {}),
+          new Kind(".*", UNKNOWN, LogDrivers::logentries, _ -> {}),
           "splunk",
           new Kind(
               TAGGED
                   + "splunk-(url|token|source|sourcetype|index|capath|caname|insecureskipverify"
                   + "|format|verify-connection|gzip|gzip-level|index-acknowledgment)",
               UNKNOWN,
-              options -> {},
+              _ -> {},
               LogDrivers::splunk));
 
   private LogDrivers() {}

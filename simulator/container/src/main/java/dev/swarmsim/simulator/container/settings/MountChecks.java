@@ -178,7 +178,7 @@ final class MountChecks {
     }
     var mount = new JsonView(MountJson.of(bind.mount("")));
     try {
-      mount(mount, path -> true);
+      mount(mount, _ -> true);
     } catch (EngineException error) {
       throw Errors.unclassified("%s: %s", invalid, error.getMessage());
     }

@@ -132,6 +132,6 @@ final class Arithmetic {
       throw new IllegalArgumentException(Phrase.SHELL_ARITHMETIC.with(text));
     }
     String value = variables.apply(token).orElse("");
-    return value.isEmpty() ? 0 : Arithmetic.value(value, name -> Optional.empty());
+    return value.isEmpty() ? 0 : Arithmetic.value(value, _ -> Optional.empty());
   }
 }

@@ -84,7 +84,7 @@ final class Assuming {
 
   /** Returns its assumption, unless that is only the server or the idle wait in which it ends. */
   Optional<String> undone() {
-    return assumption.filter(any -> ending == Ending.SKIPS_WORK);
+    return assumption.filter(_ -> ending == Ending.SKIPS_WORK);
   }
 
   boolean serves() {

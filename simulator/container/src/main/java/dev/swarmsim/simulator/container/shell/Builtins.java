@@ -20,15 +20,15 @@ final class Builtins {
   static final Map<String, Command> OF_THE_SHELL =
       Map.ofEntries(
           Map.entry(".", (own, words) -> own.scripts.source(words)),
-          Map.entry(":", (own, words) -> own.shell.ended(0)),
+          Map.entry(":", (own, _) -> own.shell.ended(0)),
           Map.entry("alias", Builtins::alias),
           Map.entry(
-              "break", (own, words) -> words.isEmpty() ? ControlFlow.BREAK : ControlFlow.UNKNOWN),
+              "break", (_, words) -> words.isEmpty() ? ControlFlow.BREAK : ControlFlow.UNKNOWN),
           Map.entry("cd", Builtins::changeDirectory),
           Map.entry("command", Builtins::command),
           Map.entry(
               "continue",
-              (own, words) -> words.isEmpty() ? ControlFlow.CONTINUE : ControlFlow.UNKNOWN),
+              (_, words) -> words.isEmpty() ? ControlFlow.CONTINUE : ControlFlow.UNKNOWN),
           Map.entry("eval", (own, words) -> own.scripts.evaluate(String.join(" ", words))),
           Map.entry("exec", Builtins::exec),
           Map.entry("exit", Builtins::exit),
@@ -53,11 +53,11 @@ final class Builtins {
           Map.entry("[", Builtins::bracket),
           Map.entry("ash", (own, words) -> own.scripts.sh("ash", words)),
           Map.entry("bash", (own, words) -> own.scripts.sh("bash", words)),
-          Map.entry("false", (own, words) -> own.shell.ended(1)),
+          Map.entry("false", (own, _) -> own.shell.ended(1)),
           Map.entry("sh", (own, words) -> own.scripts.sh("sh", words)),
           Map.entry("sleep", Builtins::sleep),
           Map.entry("test", (own, words) -> own.test("test", words)),
-          Map.entry("true", (own, words) -> own.shell.ended(0)),
+          Map.entry("true", (own, _) -> own.shell.ended(0)),
           Map.entry("which", Builtins::which));
 
   private static final Pattern SLEEP =
@@ -173,8 +173,7 @@ final class Builtins {
     for (String name : words) {
       Optional<String> path =
           shell.isOnMachine()
-              ? Optional.of("/usr/bin/" + name)
-                  .filter(any -> shell.commands().names().contains(name))
+              ? Optional.of("/usr/bin/" + name).filter(_ -> shell.commands().names().contains(name))
               : scripts.find(name);
       if (name.startsWith("-")
           || (path.isEmpty() && !shell.isOnMachine() && !shell.assuming().isMissing(name))) {
@@ -305,7 +304,7 @@ final class Builtins {
   private ControlFlow test(String name, List<String> words) {
     Optional<String> error =
         ConditionalExpression.error(words, shell.isBash())
-            .filter(message -> shell.isTyped() || shell.assuming().isCertain());
+            .filter(_ -> shell.isTyped() || shell.assuming().isCertain());
     if (shell.isDash() && words.size() == 3 && words.get(1).equals("==")) {
       shell.printError("sh: 1: %s: %s: unexpected operator\n".formatted(name, words.getFirst()));
       return shell.ended(Shell.USAGE_ERROR);

@@ -490,7 +490,7 @@ public final class FileTree {
   Consumer<String> open(FileChange.Kind kind, String name) {
     String path = resolve(name);
     if (path.equals(NULL)) {
-      return text -> {};
+      return _ -> {};
     } else if (kind == FileChange.Kind.WRITE
         || !isTaken(name)
         || !files.isFile(path)

@@ -44,12 +44,12 @@ public record Identity(String user, List<String> groups) {
     return switch (String.join(" ", options)) {
       case "-u" -> number(name());
       case "-un", "-nu", "-u -n" -> whoami();
-      case "-gn", "-ng", "-g -n" -> group.filter("0"::equals).map(zero -> "root");
-      case "" -> Optional.of("uid=0(root) gid=0(root) groups=0(root)").filter(all -> equals(ROOT));
+      case "-gn", "-ng", "-g -n" -> group.filter("0"::equals).map(_ -> "root");
+      case "" -> Optional.of("uid=0(root) gid=0(root) groups=0(root)").filter(_ -> equals(ROOT));
       case "-g" -> group;
       case "-G" ->
           group
-              .filter(first -> groups.stream().allMatch(Identity::isNumber))
+              .filter(_ -> groups.stream().allMatch(Identity::isNumber))
               .map(first ->
                   Stream.concat(Stream.of(first), groups.stream())
                       .distinct()

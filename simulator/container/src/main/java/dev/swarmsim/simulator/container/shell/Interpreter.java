@@ -309,7 +309,7 @@ final class Interpreter {
         continuation.repeat(
             0,
             Shell.MAX_STEPS,
-            i -> continuation.ifNext(condition(loop.condition()), () -> iteration(loop, status))),
+            _ -> continuation.ifNext(condition(loop.condition()), () -> iteration(loop, status))),
         flow -> flow == ControlFlow.BREAK ? shell.ended(status.get()) : flow);
   }
 

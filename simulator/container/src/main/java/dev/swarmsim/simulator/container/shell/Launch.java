@@ -28,7 +28,7 @@ public record Launch(
 
   /** Returns the launch of one command, whose exit code is that of the program. */
   public static Launch of(List<String> words, Map<String, String> variables, long timeoutNanos) {
-    return new Launch(1, only -> words, variables, timeoutNanos, code -> code);
+    return new Launch(1, _ -> words, variables, timeoutNanos, code -> code);
   }
 
   ControlFlow run(Shell shell) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public interface NetworkAccess {
   /** Access for a process whose network tools count as unsupported commands. */
-  NetworkAccess NONE = (index, atNanos, tool) -> new NotSimulated();
+  NetworkAccess NONE = (_, _, _) -> new NotSimulated();
 
   /** Returns the result of a process's step with this number, due at an absolute virtual time. */
   Result step(int index, long atNanos, NetworkTool tool);

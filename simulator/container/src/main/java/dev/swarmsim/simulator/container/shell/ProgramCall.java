@@ -81,7 +81,7 @@ public final class ProgramCall {
   }
 
   private ControlFlow finish(MachineProgram program) {
-    Throwable failure = ended.handle((code, thrown) -> thrown).join();
+    Throwable failure = ended.handle((_, thrown) -> thrown).join();
     while (failure instanceof CompletionException && failure.getCause() != null) {
       failure = failure.getCause();
     }

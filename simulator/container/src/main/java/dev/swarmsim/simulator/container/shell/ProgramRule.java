@@ -25,7 +25,7 @@ public record ProgramRule(
   public static final ProgramRule DEFAULT =
       new ProgramRule(
           Role.SERVER,
-          name -> false,
+          _ -> false,
           path -> !path.matches("/(etc|proc|sys|usr|var)/.*"),
           false,
           false);

@@ -86,7 +86,7 @@ public final class ShellLine {
     this.beganNanos = machine.nowNanos();
     this.work = parent.isPresent() ? parent.get().work : new WorkLimit(0);
     this.machine = machine;
-    this.shell = Shell.of(this, ShellPlace.of(machine), (index, atNanos, tool) -> perform(tool));
+    this.shell = Shell.of(this, ShellPlace.of(machine), (_, _, tool) -> perform(tool));
     moveTo(machine, state);
   }
 
@@ -212,7 +212,7 @@ public final class ShellLine {
     }
     waiting = Optional.of(interrupt);
     // The future may complete in the middle of an event of the cluster.
-    var _ = done.whenComplete((value, failure) -> machine.after(0, () -> wake(interrupt)));
+    var _ = done.whenComplete((_, _) -> machine.after(0, () -> wake(interrupt)));
     return ControlFlow.SUSPENDED;
   }
 

@@ -25,7 +25,7 @@ public record ShellPlace(ProcessContext context, ProgramRule rule, boolean isBas
         };
     return new ShellPlace(
         new ProcessContext(machine.name(), Map.of(), Map.of(), system),
-        new ProgramRule(ProgramRule.Role.USER, name -> false, path -> true, true, false),
+        new ProgramRule(ProgramRule.Role.USER, _ -> false, _ -> true, true, false),
         true);
   }
 }

@@ -167,7 +167,7 @@ final class StdinReader {
     return shell
         .continuation()
         .then(
-            shell.continuation().repeat(0, Integer.MAX_VALUE, i -> command(text)),
+            shell.continuation().repeat(0, Integer.MAX_VALUE, _ -> command(text)),
             flow -> flow == ControlFlow.EXIT ? ControlFlow.NEXT : flow);
   }
 

@@ -50,7 +50,7 @@ final class ToolCommands {
     return shell
         .continuation()
         .then(
-            shell.continuation().repeat(0, Integer.MAX_VALUE, i -> process.step()),
+            shell.continuation().repeat(0, Integer.MAX_VALUE, _ -> process.step()),
             flow -> {
               if (flow == ControlFlow.INTERRUPTED) {
                 shell.print(process.tool.interrupted());

@@ -46,7 +46,7 @@ public interface ContainerNetwork {
       implements Attempt {
     /** Returns a connection to an assumed server, which responds with success. */
     public static Accepted assumed(long roundTripNanos) {
-      return new Accepted(roundTripNanos, call -> Optional.of(HttpReply.text(200, "")));
+      return new Accepted(roundTripNanos, _ -> Optional.of(HttpReply.text(200, "")));
     }
   }
 

@@ -16,14 +16,14 @@ public final class NetworkTools {
       ALL =
           new TreeMap<>(
               Map.of(
-                  "curl", (words, server) -> new Curl(words),
+                  "curl", (words, _) -> new Curl(words),
                   "dig", LookupTool::dig,
-                  "getent", (words, server) -> LookupTool.getent(words),
-                  "nc", (words, server) -> new Netcat(words),
+                  "getent", (words, _) -> LookupTool.getent(words),
+                  "nc", (words, _) -> new Netcat(words),
                   "nslookup", LookupTool::nslookup,
-                  "ping", (words, server) -> PingTool.of(words),
-                  "redis-cli", (words, server) -> new RedisPing(words),
-                  "wget", (words, server) -> new Wget(words)));
+                  "ping", (words, _) -> PingTool.of(words),
+                  "redis-cli", (words, _) -> new RedisPing(words),
+                  "wget", (words, _) -> new Wget(words)));
   private static final Pattern NAME =
       Pattern.compile("\\b(" + String.join("|", ALL.keySet()) + ")\\b");
 

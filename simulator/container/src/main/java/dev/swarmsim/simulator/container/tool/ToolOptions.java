@@ -24,12 +24,12 @@ public final class ToolOptions {
    *     An option is read by its first name
    */
   public ToolOptions(List<String> arguments, String table) {
-    this(arguments, table, false, option -> {});
+    this(arguments, table, false, _ -> {});
   }
 
   /** Like the constructor, for a program whose first operand begins another command. */
   public static ToolOptions beforeCommand(List<String> arguments, String table) {
-    return new ToolOptions(arguments, table, true, option -> {});
+    return new ToolOptions(arguments, table, true, _ -> {});
   }
 
   /** Rewrites a first word such as {@code -5} as the option that it abbreviates. */
@@ -87,7 +87,7 @@ public final class ToolOptions {
         boolean hasValue = option.endsWith("=");
         String value = hasValue && attached.isEmpty() ? rest.poll() : attached;
         require(value != null, spelled(name) + " without a value");
-        values.computeIfAbsent(names.getFirst(), key -> new ArrayList<>()).add(value);
+        values.computeIfAbsent(names.getFirst(), _ -> new ArrayList<>()).add(value);
         return hasValue;
       }
     }

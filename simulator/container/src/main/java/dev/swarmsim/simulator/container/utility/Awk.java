@@ -206,7 +206,7 @@ final class Awk {
       (tokens.remove().equals("END") ? atEnd : atBegin).addAll(action());
       return;
     }
-    Predicate<Run> pattern = sees("\\{") ? run -> true : condition();
+    Predicate<Run> pattern = sees("\\{") ? _ -> true : condition();
     require(tokens.isEmpty() || sees("[{;\n]"));
     List<Predicate<Run>> action = sees("\\{") ? action() : List.of(printing(List.of()));
     atLine.add(run -> !pattern.test(run) || run.perform(action));
@@ -226,7 +226,7 @@ final class Awk {
 
   private Predicate<Run> statement() {
     if (accept("next")) {
-      return run -> false;
+      return _ -> false;
     } else if (accept("exit")) {
       Optional<Integer> code =
           sees(WHOLE) ? Optional.of(Integer.valueOf(tokens.remove())) : Optional.empty();
@@ -312,7 +312,7 @@ final class Awk {
   private Function<Run, Value> operand(String token) {
     if (token.startsWith("\"")) {
       var text = new Value(Escapes.translate(unquoted(token), true), false);
-      return run -> text;
+      return _ -> text;
     } else if (token.startsWith("$(")) {
       int back = token.charAt(token.length() - 2) - '0';
       return run -> {
@@ -329,6 +329,6 @@ final class Awk {
     }
     ToolOptions.require(token.matches(WHOLE) || variables.containsKey(token), token);
     Value constant = Value.of(variables.getOrDefault(token, token));
-    return run -> constant;
+    return _ -> constant;
   }
 }

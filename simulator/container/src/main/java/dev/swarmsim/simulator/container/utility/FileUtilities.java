@@ -19,7 +19,7 @@ final class FileUtilities {
         call.options("").operands(),
         call.wording("%s", "can't open '%s'"),
         call.wording("%s", "read error") + ": Is a directory",
-        (name, text) -> call.print(text));
+        (_, text) -> call.print(text));
   }
 
   static int tee(ProgramCall call) {

@@ -58,7 +58,7 @@ final class Find {
 
   /** Parses a list of tests that must all hold, which is enough for the usual searches. */
   private Predicate<String> expression(Deque<String> words) {
-    Predicate<String> all = path -> true;
+    Predicate<String> all = _ -> true;
     while (!words.isEmpty()) {
       boolean negated =
           words.element().matches("!|-not") && words.size() > 1 && words.remove() != null;
@@ -95,7 +95,7 @@ final class Find {
                   value.toLowerCase(Locale.ROOT), Operands.baseName(path).toLowerCase(Locale.ROOT));
       case "-path" -> path -> Wildcard.matches(value, path);
       case "-type" -> path -> files.isFile(path) == value.equals("f");
-      default -> path -> true;
+      default -> _ -> true;
     };
   }
 

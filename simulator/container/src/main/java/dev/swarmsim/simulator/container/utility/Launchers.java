@@ -127,9 +127,7 @@ final class Launchers {
         call.spawn(script)
             .status()
             .thenCompose(code ->
-                code == ShellLine.INTERRUPTED
-                    ? ended.thenAccept(none -> {})
-                    : call.sleep(periodNanos))
+                code == ShellLine.INTERRUPTED ? ended.thenAccept(_ -> {}) : call.sleep(periodNanos))
             .thenRun(() -> repeat(call, title, script, periodNanos, ended))
             .exceptionally(failure -> {
               ended.completeExceptionally(failure);

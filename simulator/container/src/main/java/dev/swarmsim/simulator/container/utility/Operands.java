@@ -71,7 +71,7 @@ final class Operands {
               call,
               List.of(quotes ? "'" + path + "'" : path),
               form,
-              shown -> {
+              _ -> {
                 boolean directory = isDirectory(call, path);
                 check(!directory || ofDirectory.isEmpty(), ofDirectory.formatted(path));
                 reader.accept(path, directory ? "" : call.read(path));

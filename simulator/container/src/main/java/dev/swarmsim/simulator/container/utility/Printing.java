@@ -101,7 +101,7 @@ final class Printing {
             options.operands(0, 1),
             "%s",
             call.isGnu() || !options.has("d") ? "read error: Is a directory" : "",
-            (name, text) -> read.append(text))
+            (_, text) -> read.append(text))
         != 0) {
       return 1;
     }

@@ -148,7 +148,7 @@ final class SedScript {
   private Predicate<Run> selection(int id) {
     Optional<Predicate<Run>> first = address();
     if (first.isEmpty() || take(" *, *").isEmpty()) {
-      return first.orElse(run -> true);
+      return first.orElse(_ -> true);
     }
     String number = take("\\+?\\d{1,9}");
     Optional<Predicate<Run>> end = number.isEmpty() ? address() : Optional.empty();
@@ -157,7 +157,7 @@ final class SedScript {
       if (!run.ranges.containsKey(id) && !first.get().test(run)) {
         return false;
       }
-      int began = run.ranges.computeIfAbsent(id, same -> run.number);
+      int began = run.ranges.computeIfAbsent(id, _ -> run.number);
       boolean ends =
           end.isPresent()
               ? run.last || (run.number > began && end.get().test(run))
@@ -296,7 +296,7 @@ final class SedScript {
         parts.add(match -> match.get(group));
       } else {
         String literal = String.valueOf(escaped ? unescaped(next) : next);
-        parts.add(match -> literal);
+        parts.add(_ -> literal);
       }
     }
     return parts;

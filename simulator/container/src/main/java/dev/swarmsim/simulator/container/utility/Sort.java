@@ -41,7 +41,7 @@ final class Sort {
     separator.ifPresent(
         given -> ToolOptions.require(given.length() == 1, "the separator " + given));
     String usual = (options.has("n") ? "n" : "") + (options.has("r") ? "r" : "");
-    Comparator<String> byKeys = options.has("k") ? Comparator.comparing(line -> "") : order(usual);
+    Comparator<String> byKeys = options.has("k") ? Comparator.comparing(_ -> "") : order(usual);
     for (String written : options.all("k")) {
       Matcher key = KEY.matcher(written);
       ToolOptions.require(key.matches() && options.all("k").size() < 20, "the key " + written);
@@ -63,7 +63,7 @@ final class Sort {
               List.of(file),
               unreadable,
               call.wording("read failed: %s: Is a directory", ""),
-              (name, content) -> lines.addAll(call.lines(content)))
+              (_, content) -> lines.addAll(call.lines(content)))
           != 0) {
         return 2;
       }

@@ -157,7 +157,7 @@ final class TarUtility {
     if (options.has("x") && !members.isEmpty()) {
       Copy.write(files, directory + "/.", entries);
       members.stream()
-          .filter(member -> !options.has("m"))
+          .filter(_ -> !options.has("m"))
           .forEach(member ->
               files.modifiedNanos(directory + "/" + member.name(), member.modifiedNanos()));
     }

@@ -92,7 +92,7 @@ final class TextFilters {
         options.operands(0, 1),
         call.wording("%s", "can't open '%s'"),
         call.wording("error reading '%s'", "%s: I/O error"),
-        (name, content) -> {
+        (_, content) -> {
           List<String> lines = call.lines(content);
           ChargedText text = call.newText();
           int first = 0;
@@ -126,7 +126,7 @@ final class TextFilters {
     return Operands.read(
         call,
         options.operands(),
-        (name, content) -> {
+        (_, content) -> {
           ChargedText text = call.newText();
           for (String line : call.lines(content)) {
             if (options.has("c")) {
@@ -161,7 +161,7 @@ final class TextFilters {
   /** Parses a list such as {@code 1,3-5,7-}. */
   private static IntPredicate positions(String list) {
     ToolOptions.require(list.length() < 200, list);
-    IntPredicate selected = position -> false;
+    IntPredicate selected = _ -> false;
     for (String range : list.split(",", -1)) {
       ToolOptions.require(
           range.matches("([1-9]\\d*)?-?([1-9]\\d*)?") && !range.matches("-?"), "the list " + list);

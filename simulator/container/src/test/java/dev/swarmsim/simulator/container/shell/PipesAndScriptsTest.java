@@ -125,7 +125,7 @@ class PipesAndScriptsTest {
   void deepExpressionsAreRejected() {
     assertThrows(
         IllegalArgumentException.class,
-        () -> Arithmetic.value("(".repeat(50_000), name -> Optional.empty()));
+        () -> Arithmetic.value("(".repeat(50_000), _ -> Optional.empty()));
     assertThrows(
         IllegalArgumentException.class,
         () -> ShellReader.read("${a:-".repeat(20_000) + "}".repeat(20_000)));
@@ -142,7 +142,7 @@ class PipesAndScriptsTest {
         Shell.evaluateAssuming(
             ShellReader.read("apk add x && curl -s example.com | grep y && echo done"),
             CONTEXT,
-            name -> false);
+            _ -> false);
     assertEquals("done", output(shell));
     assertEquals(List.of("apk", "curl"), shell.assumed());
   }

@@ -94,7 +94,7 @@ class ShellLineTest {
         "slow",
         call ->
             call.sleep(SECOND)
-                .thenApply(over -> {
+                .thenApply(_ -> {
                   call.print("3\n");
                   return 0;
                 }));

@@ -39,7 +39,7 @@ public final class ServiceImages {
         .engine()
         .registries()
         .digest(image, login)
-        .handle((digest, failure) -> {
+        .handle((_, failure) -> {
           if (failure != null) {
             context.printError(
 """

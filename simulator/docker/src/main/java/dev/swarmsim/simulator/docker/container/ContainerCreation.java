@@ -51,8 +51,8 @@ final class ContainerCreation {
     context.printError("Unable to find image '" + name + "' locally");
     ImagePull pull = context.daemon().images().pull(name, context.login(name));
     return pull.accepted()
-        .thenCompose(accepted ->
-            pull.follow((id, status) -> {
+        .thenCompose(_ ->
+            pull.follow((_, status) -> {
               if (status.startsWith("Status: ")) {
                 context.printError(status);
               }

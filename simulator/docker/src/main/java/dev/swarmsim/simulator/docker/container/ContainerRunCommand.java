@@ -139,7 +139,7 @@ final class ContainerRunCommand extends Subcommand {
         context.engine().lifecycle().find(id).own().filter(ContainerPlan::autoRemove).isPresent()
             ? end.thenCombine(
                 context.engine().lifecycle().end(id, EngineContainers.Until.REMOVED),
-                (code, gone) -> code)
+                (code, _) -> code)
             : end;
     Typing typing = context.engine().lifecycle().attach(id, new GapReader(context));
     if (reads) {

@@ -125,7 +125,7 @@ public final class ContainerTable {
                   ListFormatter.Column.of("LOCAL VOLUMES", "LocalVolumes", Row::volumes),
                   ListFormatter.Column.of("MOUNTS", "Mounts", Row::mounts),
                   ListFormatter.Column.of("NETWORKS", "Networks", Row::networks),
-                  ListFormatter.Column.of("PLATFORM", "Platform", row -> null),
+                  ListFormatter.Column.of("PLATFORM", "Platform", _ -> null),
                   ListFormatter.Column.of("SIZE", "Size", Row::size),
                   ListFormatter.Column.of("STATE", "State", row -> row.container().state().word()),
                   ListFormatter.Column.of("LABELS", "Labels", row -> labelText(row.container()))))

@@ -78,7 +78,7 @@ final class CpCommand extends Subcommand {
 
   private static void copyIn(UserFiles user, String from, ContainerArchives container, String to) {
     Optional<String> file = user.content(from);
-    SortedMap<String, String> tree = LocalArchives.directory(user, from, name -> true);
+    SortedMap<String, String> tree = LocalArchives.directory(user, from, _ -> true);
     if (file.isEmpty() && tree.isEmpty()) {
       throw DockerException.refusal(
           "lstat %s: no such file or directory".formatted(FileTrees.resolve("/root", from)));

@@ -117,7 +117,7 @@ final class ExecCommand extends Subcommand {
     EngineExecs execs = context.engine().execs();
     return execs
         .start(id, reader)
-        .thenCompose(started -> {
+        .thenCompose(_ -> {
           if (interactive) {
             execs.type(id, context.stdin().orElse(""));
             execs.endInput(id);

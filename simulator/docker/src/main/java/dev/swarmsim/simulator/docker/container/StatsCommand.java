@@ -53,11 +53,11 @@ final class StatsCommand extends Subcommand {
           List.of(
               ListFormatter.Column.of("CONTAINER ID", "ID", Row::id),
               ListFormatter.Column.of("NAME", "Name", row -> row.container().name()),
-              ListFormatter.Column.of("CPU %", "CPUPerc", row -> "0.00%"),
+              ListFormatter.Column.of("CPU %", "CPUPerc", _ -> "0.00%"),
               ListFormatter.Column.of("MEM USAGE / LIMIT", "MemUsage", Row::memory),
               ListFormatter.Column.of("MEM %", "MemPerc", Row::memoryShare),
-              ListFormatter.Column.of("NET I/O", "NetIO", row -> "0B / 0B"),
-              ListFormatter.Column.of("BLOCK I/O", "BlockIO", row -> "0B / 0B"),
+              ListFormatter.Column.of("NET I/O", "NetIO", _ -> "0B / 0B"),
+              ListFormatter.Column.of("BLOCK I/O", "BlockIO", _ -> "0B / 0B"),
               ListFormatter.Column.of("PIDS", "PIDs", row -> Integer.toString(row.processes()))),
           List.of(ListFormatter.Column.of("CONTAINER", "Container", Row::id)));
 

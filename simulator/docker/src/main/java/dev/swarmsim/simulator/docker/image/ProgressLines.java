@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 record ProgressLines(Consumer<String> out) implements Consumer<ImageProgress> {
   static ProgressLines of(CommandContext context, boolean quiet) {
-    return new ProgressLines(quiet ? text -> {} : context::printText);
+    return new ProgressLines(quiet ? _ -> {} : context::printText);
   }
 
   @Override

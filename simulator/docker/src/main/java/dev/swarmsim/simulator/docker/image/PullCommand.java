@@ -34,7 +34,7 @@ final class PullCommand extends Subcommand {
     }
     ImagePull pull = context.daemon().images().pull(name, context.login(name));
     return pull.accepted()
-        .thenCompose(accepted ->
+        .thenCompose(_ ->
             pull.report(ProgressLines.of(context, quiet))
                 .exceptionallyCompose(ProgressLines::failed))
         .thenRun(() -> context.print(whole));

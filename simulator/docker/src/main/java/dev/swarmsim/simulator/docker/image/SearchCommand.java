@@ -23,8 +23,8 @@ final class SearchCommand extends Subcommand {
           "registry.searchContext",
           List.of(
               ListFormatter.Column.of("NAME", "Name", ImageBackend.SearchResult::name),
-              ListFormatter.Column.of("DESCRIPTION", "Description", result -> ""),
-              ListFormatter.Column.of("STARS", "StarCount", result -> "0"),
+              ListFormatter.Column.of("DESCRIPTION", "Description", _ -> ""),
+              ListFormatter.Column.of("STARS", "StarCount", _ -> "0"),
               ListFormatter.Column.of(
                   "OFFICIAL", "IsOfficial", result -> result.official() ? "[OK]" : "")),
           List.of());

@@ -64,7 +64,7 @@ final class NetworkLsCommand extends Subcommand {
                   ListFormatter.Column.of("DRIVER", "Driver", row -> row.network().driver()),
                   ListFormatter.Column.of("SCOPE", "Scope", row -> row.network().scope())),
               List.of(
-                  ListFormatter.Column.of("IPV4", "IPv4", row -> "false"),
+                  ListFormatter.Column.of("IPV4", "IPv4", _ -> "false"),
                   ListFormatter.Column.of(
                       "IPV6",
                       "IPv6",

@@ -53,7 +53,7 @@ final class NetworkRmCommand extends Subcommand {
     var networks = context.engine().networks();
     return networks
         .find(reference, false)
-        .handle((network, missing) -> Optional.ofNullable(network))
+        .handle((network, _) -> Optional.ofNullable(network))
         .thenCompose(network -> {
           if (!force && network.filter(NetworkRmCommand::isIngress).isPresent()) {
             context.printText(WARNING);

@@ -25,7 +25,7 @@ public abstract class InspectingCommand extends Subcommand {
   /** Prints an empty array before the error if the request fails, as docker does. */
   protected final <T> CompletableFuture<T> orEmpty(
       CommandContext context, boolean pretty, CompletableFuture<T> asked) {
-    return asked.whenComplete((result, failure) -> {
+    return asked.whenComplete((_, failure) -> {
       if (failure != null && !pretty && !options.formatted()) {
         context.print("[]");
       }
@@ -61,7 +61,7 @@ public abstract class InspectingCommand extends Subcommand {
     List<Map<String, Object>> found = new ArrayList<>();
     return Futures.forEach(
             arguments(), reference -> inspect.apply(reference).thenAccept(found::add))
-        .whenComplete((done, failure) -> printAll(context, found));
+        .whenComplete((_, _) -> printAll(context, found));
   }
 
   /** Like {@link #inspectEach}, for objects that the node finds without the managers. */

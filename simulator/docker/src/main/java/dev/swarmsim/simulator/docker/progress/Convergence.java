@@ -36,9 +36,7 @@ public final class Convergence {
     this.context = context;
     this.reference = reference;
     this.printer =
-        quiet
-            ? (id, text) -> {}
-            : (id, text) -> context.print(id.isEmpty() ? text : id + ": " + text);
+        quiet ? (_, _) -> {} : (id, text) -> context.print(id.isEmpty() ? text : id + ": " + text);
   }
 
   /** Completes when the service has converged, or fails when its update was paused. */

@@ -114,7 +114,7 @@ final class StackDeployCommand extends Subcommand implements StackDefinition {
             unset.valueFor(
                 new UnsetVariable(
                     use.name(), use.service().map(namespace::scope), use.mayBePrivate()));
-    Compose loaded = compose.load(files, environment, stdin, warning -> {}, scoped, true);
+    Compose loaded = compose.load(files, environment, stdin, _ -> {}, scoped, true);
     return new StackConverter(loaded, namespace, files::read);
   }
 

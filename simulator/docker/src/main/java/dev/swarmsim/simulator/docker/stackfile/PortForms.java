@@ -44,7 +44,7 @@ final class PortForms {
   /** Returns whether the text is a valid short port specification. */
   static boolean isShortForm(Scalar port) {
     try {
-      return !shortForm(port.text(), port.place(), warning -> {}).isEmpty();
+      return !shortForm(port.text(), port.place(), _ -> {}).isEmpty();
     } catch (ComposeException unreadable) {
       return false;
     }

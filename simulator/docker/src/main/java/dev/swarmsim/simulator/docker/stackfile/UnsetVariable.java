@@ -14,7 +14,7 @@ public record UnsetVariable(String name, Optional<String> service, boolean mayBe
   @FunctionalInterface
   public interface Handler {
     /** Docker's behaviour. */
-    Handler NONE = use -> Optional.empty();
+    Handler NONE = _ -> Optional.empty();
 
     /** Returns the value for this use only; empty to leave the variable unset. */
     Optional<String> valueFor(UnsetVariable use);

@@ -109,7 +109,7 @@ final class SwarmCaCommand extends Subcommand {
             context.print("desired root digest: sha256:" + root(cluster).digestHex());
           }
           if (!done && !context.interrupted()) {
-            return context.clock().sleep(LOOK_NANOS).thenCompose(slept -> watch(context));
+            return context.clock().sleep(LOOK_NANOS).thenCompose(_ -> watch(context));
           }
           return quiet ? Futures.done() : show(context, cluster);
         });

@@ -99,6 +99,6 @@ final class EventsCommand extends Subcommand {
 
   /** A field that templates know and {@code {{json .}}} leaves out. */
   private static Struct.Method field(Object value) {
-    return arguments -> value;
+    return _ -> value;
   }
 }

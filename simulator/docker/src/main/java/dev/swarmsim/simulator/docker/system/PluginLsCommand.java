@@ -25,7 +25,7 @@ final class PluginLsCommand extends Subcommand {
               ListFormatter.Column.of("ID", "ID", PluginLsCommand::shortId),
               ListFormatter.Column.of("NAME", "Name", PluginInfo::name),
               ListFormatter.Column.of("DESCRIPTION", "Description", PluginInfo::description),
-              ListFormatter.Column.of("ENABLED", "Enabled", plugin -> "true")),
+              ListFormatter.Column.of("ENABLED", "Enabled", _ -> "true")),
           List.of());
 
   @Mixin private ListOptions options;

@@ -75,7 +75,7 @@ final class SystemDfCommand extends Subcommand {
 
   private static Row images(List<ImageInfo> all, DiskUsage usage) {
     Predicate<ImageInfo> used = image -> image.containers() > 0;
-    long size = usage.layerBytes(image -> true);
+    long size = usage.layerBytes(_ -> true);
     return row(
         "Images",
         all.size(),

@@ -78,7 +78,7 @@ final class SystemInspectCommand extends InspectingCommand {
     // A failed query counts only if no type before it has a match.
     CompletableFuture<Optional<Map<String, Object>>> first =
         CompletableFuture.allOf(queries.toArray(CompletableFuture<?>[]::new))
-            .handle((done, failure) -> Optional.empty());
+            .handle((_, _) -> Optional.empty());
     for (var query : queries) {
       first = orElse(first, () -> query);
     }

@@ -26,7 +26,7 @@ final class VolumeLsCommand extends Subcommand {
                   ListFormatter.Column.of("DRIVER", "Driver", VolumeInfo::driver),
                   ListFormatter.Column.of("VOLUME NAME", "Name", VolumeInfo::name)),
               List.of(
-                  ListFormatter.Column.of("SCOPE", "Scope", volume -> "local"),
+                  ListFormatter.Column.of("SCOPE", "Scope", _ -> "local"),
                   ListFormatter.Column.of("MOUNTPOINT", "Mountpoint", VolumeInfo::mountpoint),
                   ListFormatter.Column.of(
                       "LABELS", "Labels", volume -> DisplayText.labels(volume.labels()))))

@@ -73,7 +73,7 @@ final class ComposeLoaderTest {
   @Test
   void ignoredOptionsAreReported() throws ComposeException {
     Compose compose =
-        new ComposeLoader(Files::recorded, name -> Optional.empty(), warning -> {})
+        new ComposeLoader(Files::recorded, _ -> Optional.empty(), _ -> {})
             .load(List.of("compose/bad3.yml"));
 
     assertEquals(
@@ -98,7 +98,7 @@ final class ComposeLoaderTest {
         new ComposeLoader(
                 Files.of(Map.of("stack.yml", text)),
                 name -> Optional.ofNullable(environment.get(name)),
-                warning -> {})
+                _ -> {})
             .load(List.of("stack.yml"));
 
     assertEquals("app:2", compose.section("services").get("a").text("image"));
@@ -145,7 +145,7 @@ final class ComposeLoaderTest {
         assertThrows(
             ComposeException.class,
             () ->
-                new ComposeLoader(Files.of(Map.of()), name -> Optional.empty(), warning -> {})
+                new ComposeLoader(Files.of(Map.of()), _ -> Optional.empty(), _ -> {})
                     .load(List.of("/no/such/file.yml")));
 
     assertEquals("open /no/such/file.yml: no such file or directory", error.getMessage());

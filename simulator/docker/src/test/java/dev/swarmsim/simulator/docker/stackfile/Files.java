@@ -30,7 +30,7 @@ final class Files {
 
   /** Loads one text as {@code stack.yml}. */
   static Compose load(String text) throws ComposeException {
-    return new ComposeLoader(of(Map.of("stack.yml", text)), name -> Optional.empty(), warning -> {})
+    return new ComposeLoader(of(Map.of("stack.yml", text)), _ -> Optional.empty(), _ -> {})
         .load(List.of("stack.yml"));
   }
 }

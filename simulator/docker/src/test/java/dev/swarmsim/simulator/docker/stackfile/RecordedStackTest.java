@@ -88,7 +88,7 @@ final class RecordedStackTest {
   }
 
   private static ComposeLoader loader() {
-    return new ComposeLoader(Files::recorded, name -> Optional.empty(), warning -> {});
+    return new ComposeLoader(Files::recorded, _ -> Optional.empty(), _ -> {});
   }
 
   private static List<Object> recorded(String name) {

@@ -164,7 +164,7 @@ final class StackConverterTest {
             services: {a: {image: i, networks: [old, new]}}
             networks: {old: {external: true}, new: {attachable: true, ipam: {config: [{subnet: 10.9.0.0/24}]}}}
             """);
-    var converter = new StackConverter(compose, new Namespace("s"), path -> Optional.empty());
+    var converter = new StackConverter(compose, new Namespace("s"), _ -> Optional.empty());
 
     assertEquals(List.of("old"), converter.externalNetworks());
     assertEquals("s_new", converter.networks().getFirst().getAnnotations().getName());
@@ -180,8 +180,7 @@ final class StackConverterTest {
 
   private static ServiceSpec service(String service, String... sections) throws ComposeException {
     String text = "services:\n  a:\n" + service.indent(4) + String.join("\n", sections);
-    var converter =
-        new StackConverter(Files.load(text), new Namespace("s"), path -> Optional.empty());
+    var converter = new StackConverter(Files.load(text), new Namespace("s"), _ -> Optional.empty());
     return converter.services(Map.of(), Map.of()).getFirst();
   }
 }

@@ -89,7 +89,7 @@ final class BuildStage {
   private CompletableFuture<Void> metadata(String description, SortedMap<String, String> files) {
     return derive(
         NO_OPERATION + description,
-        () -> inContainer(id -> CompletableFuture.completedFuture(files)));
+        () -> inContainer(_ -> CompletableFuture.completedFuture(files)));
   }
 
   CompletableFuture<Void> copy(Instruction step, CopyInstruction.CopySource source) {
@@ -144,7 +144,7 @@ final class BuildStage {
     EngineContent.CommandResult result = node.run(image, process, files);
     String line = String.join(" ", process.getArgsList());
     return node.sleep(result.durationNanos())
-        .thenApply(ended -> {
+        .thenApply(_ -> {
           result
               .output()
               .forEach(printed ->
@@ -208,7 +208,7 @@ final class BuildStage {
       return CompletableFuture.completedFuture(null);
     }
     return node.sleep(STEP_NANOS)
-        .thenCompose(slept -> changes.get())
+        .thenCompose(_ -> changes.get())
         .thenAccept(files -> {
           Image child =
               ImageDocuments.extend(

@@ -47,7 +47,7 @@ public final class ImageBuild {
   private final SortedSet<String> unusedArguments;
   private final List<BuildStage> stages = new ArrayList<>();
   private final List<String> stageNames = new ArrayList<>();
-  private Consumer<ImageProgress> progress = message -> {};
+  private Consumer<ImageProgress> progress = _ -> {};
   private boolean cancelled;
 
   /**
@@ -91,9 +91,9 @@ public final class ImageBuild {
     CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
     for (int i = 0; i < steps.size(); i++) {
       int index = i;
-      chain = chain.thenCompose(previous -> step(index));
+      chain = chain.thenCompose(_ -> step(index));
     }
-    return chain.thenApply(built -> finish());
+    return chain.thenApply(_ -> finish());
   }
 
   /** Stops the build before its next step. */
@@ -149,11 +149,11 @@ public final class ImageBuild {
     for (String from : mounts.stream().flatMap(mount -> mount.from().stream()).toList()) {
       chain =
           chain
-              .thenCompose(previous -> copySource(from))
+              .thenCompose(_ -> copySource(from))
               .thenAccept(image -> sources.put(from, CopyInstruction.CopySource.of(image)));
     }
     return chain.thenCompose(
-        pulled -> stage.run(step, mounts, mount -> mount.from().map(sources::get).orElse(context)));
+        _ -> stage.run(step, mounts, mount -> mount.from().map(sources::get).orElse(context)));
   }
 
   /**
@@ -209,7 +209,7 @@ public final class ImageBuild {
     for (String line : lines) {
       Iterator<String> rest = line.lines().iterator();
       String first = rest.hasNext() ? rest.next() : "";
-      chain = chain.thenCompose(previous -> dispatch(Instruction.parse(first, '\\', rest)));
+      chain = chain.thenCompose(_ -> dispatch(Instruction.parse(first, '\\', rest)));
     }
     return chain;
   }
@@ -248,7 +248,7 @@ public final class ImageBuild {
             ? puller.pull(
                 name, request.logins().apply(RegistryAddress.of(ImageName.of(name))), progress)
             : CompletableFuture.completedFuture(null);
-    return present.thenApply(pulled ->
+    return present.thenApply(_ ->
         engine.content().image(name).orElseThrow(() -> ContainerErrors.noSuchImage(name)).image());
   }
 

@@ -134,7 +134,7 @@ public final class ContainerArchives {
     ImageConfig own =
         ImageDocuments.readConfig(ContainerJson.inspected(container, image).get("Config"));
     ImageConfig merged =
-        own.withProcess(process -> own.applyTo(overrides.process()).toBuilder())
+        own.withProcess(_ -> own.applyTo(overrides.process()).toBuilder())
             .plusPorts(overrides.ports())
             .plusVolumes(overrides.volumes())
             .withShell(image.config().shell())

@@ -104,7 +104,7 @@ public final class ContainerBackend {
     var names = new TreeMap<String, List<String>>();
     for (Container parent : engine.containers()) {
       for (LegacyLink link : parent.own().map(LegacyLink::of).orElse(List.of())) {
-        names.computeIfAbsent(link.child(), name -> new ArrayList<>()).add(link.path(parent));
+        names.computeIfAbsent(link.child(), _ -> new ArrayList<>()).add(link.path(parent));
       }
     }
     return names;

@@ -16,6 +16,6 @@ record ControlClient(Engine engine) {
 
   /** Sends a request whose reply has no content that the caller needs. */
   CompletableFuture<Void> write(Consumer<ControlRequest.Builder> operation) {
-    return send(operation).thenAccept(reply -> {});
+    return send(operation).thenAccept(_ -> {});
   }
 }

@@ -78,7 +78,7 @@ public final class DiskUsage {
   }
 
   private Map<String, Long> sizes() {
-    Map<String, Long> sizes = layers(image -> true);
+    Map<String, Long> sizes = layers(_ -> true);
     engine.containers().forEach(container -> sizes.put(container.id(), writtenBytes(container)));
     engine.volumes().list().forEach(volume -> sizes.put(volume.mountpoint(), volumeBytes(volume)));
     return sizes;

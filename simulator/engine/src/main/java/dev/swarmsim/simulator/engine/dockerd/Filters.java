@@ -81,7 +81,7 @@ public final class Filters {
     allowValues(
         key,
         Filters::isBoolean,
-        value -> DaemonErrors.invalidFilter(key + "=[" + String.join(" ", get(key)) + "]"));
+        _ -> DaemonErrors.invalidFilter(key + "=[" + String.join(" ", get(key)) + "]"));
   }
 
   /**

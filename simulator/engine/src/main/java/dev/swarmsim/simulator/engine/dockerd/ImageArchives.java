@@ -51,7 +51,7 @@ public final class ImageArchives {
       List<String> tags = images.tags(reference);
       for (String selected : tags.isEmpty() ? List.of(reference) : tags) {
         SortedSet<String> saved =
-            tagsById.computeIfAbsent(images.find(selected).id(), id -> new TreeSet<>());
+            tagsById.computeIfAbsent(images.find(selected).id(), _ -> new TreeSet<>());
         if (!tags.isEmpty()) {
           saved.add(selected);
         }

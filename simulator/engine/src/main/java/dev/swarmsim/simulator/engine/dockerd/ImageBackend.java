@@ -162,9 +162,7 @@ public final class ImageBackend {
     }
     CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
     for (String tag : tags) {
-      chain =
-          chain.thenCompose(
-              previous -> engine.registries().push(ImageName.of(tag), login, progress));
+      chain = chain.thenCompose(_ -> engine.registries().push(ImageName.of(tag), login, progress));
     }
     return chain;
   }
@@ -205,7 +203,7 @@ public final class ImageBackend {
             && filters.matchesBoolean("is-official", result.official())
             && filters.matches("stars", min -> Integer.parseInt(min) <= 0);
     return digest(term)
-        .<List<SearchResult>>thenApply(digest -> matches ? List.of(result) : List.of())
+        .<List<SearchResult>>thenApply(_ -> matches ? List.of(result) : List.of())
         .exceptionallyCompose(failure ->
             failure.getCause() instanceof EngineException error
                     && (error.status() == UNAUTHORIZED || error.status() == 404)

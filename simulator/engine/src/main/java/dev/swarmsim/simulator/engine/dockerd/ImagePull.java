@@ -21,7 +21,7 @@ public final class ImagePull {
   /** Completes when there is progress to report. A pull that the registry rejects fails here. */
   public CompletableFuture<Void> accepted() {
     return pull.refusal().isPresent()
-        ? pull.done().thenAccept(image -> {})
+        ? pull.done().thenAccept(_ -> {})
         : CompletableFuture.completedFuture(null);
   }
 
@@ -50,7 +50,7 @@ public final class ImagePull {
   /** Waits until the pull is accepted, then reports its progress. */
   public CompletableFuture<?> report(Consumer<ImageProgress> progress) {
     return accepted()
-        .thenCompose(accepted ->
-            follow((id, status) -> progress.accept(new ImageProgress.Status(id, status))));
+        .thenCompose(
+            _ -> follow((id, status) -> progress.accept(new ImageProgress.Status(id, status))));
   }
 }

@@ -47,7 +47,7 @@ public final class LogAttributes {
       attributes.put("tag", tag(tag, container, image));
     }
     return attributes.entrySet().stream()
-        .filter(attribute -> settings.logDriver().equals("json-file"))
+        .filter(_ -> settings.logDriver().equals("json-file"))
         .map(attribute -> escaped(attribute.getKey()) + "=" + escaped(attribute.getValue()))
         .collect(Collectors.joining(","));
   }
@@ -59,7 +59,7 @@ public final class LogAttributes {
       Map<String, String> selected) {
     List<String> names = List.of(options.getOrDefault(option, "").split(",", -1));
     String regex = options.getOrDefault(option + "-regex", "");
-    Predicate<String> matches = regex.isEmpty() ? name -> false : pattern(regex)::occursIn;
+    Predicate<String> matches = regex.isEmpty() ? _ -> false : pattern(regex)::occursIn;
     all.forEach((name, value) -> {
       if (names.contains(name) || matches.test(name)) {
         selected.put(name, value);

@@ -68,7 +68,7 @@ public final class NetworkBackend {
     return switch (scope) {
       case "swarm" ->
           candidatesInSwarm(List.of(reference))
-              .exceptionally(unavailable -> List.of())
+              .exceptionally(_ -> List.of())
               .thenApply(all -> Lookup.SWARM_NETWORKS.find(all, reference))
               .thenApply(network -> new NetworkInfo(network, true, Optional.empty()));
       case "" -> networks.find(reference, verbose);

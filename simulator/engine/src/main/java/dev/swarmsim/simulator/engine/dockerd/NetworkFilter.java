@@ -18,7 +18,7 @@ public record NetworkFilter(Filters filters) {
     filters.allowValues(
         "dangling",
         Filters::isBoolean,
-        value ->
+        _ ->
             DaemonErrors.invalid(
                 "invalid value for filter 'dangling', must be \"true\" (or \"1\"),"
                     + " or \"false\" (or \"0\")"));

@@ -42,7 +42,7 @@ public final class SwarmBackend {
         .thenCompose(node ->
             node.getStatus().getState() == NodeStatus.State.READY
                 ? CompletableFuture.completedFuture(null)
-                : clock.sleep(POLL_NANOS).thenCompose(slept -> awaitReady(nodeId)));
+                : clock.sleep(POLL_NANOS).thenCompose(_ -> awaitReady(nodeId)));
   }
 
   public CompletableFuture<Cluster> inspect() {

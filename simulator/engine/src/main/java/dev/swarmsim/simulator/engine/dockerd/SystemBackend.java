@@ -92,7 +92,7 @@ public final class SystemBackend {
           }
         };
     sinceNanos
-        .or(() -> untilNanos.map(end -> Long.MIN_VALUE))
+        .or(() -> untilNanos.map(_ -> Long.MIN_VALUE))
         .ifPresent(since ->
             engine.events().stream()
                 .filter(event -> since <= event.timeNanos() && event.timeNanos() <= until)

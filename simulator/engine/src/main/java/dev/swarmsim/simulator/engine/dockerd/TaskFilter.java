@@ -62,6 +62,6 @@ public record TaskFilter(Filters filters) {
         && filters.matchesConstant("desired-state", TaskJson.state(task.getDesiredState()))
         && filters.matchesSwarmLabels("label", task.getServiceAnnotations().getLabelsMap())
         && filters.matches(
-            "_up-to-date", value -> service != null && UpToDate.isCurrent(service, task));
+            "_up-to-date", _ -> service != null && UpToDate.isCurrent(service, task));
   }
 }

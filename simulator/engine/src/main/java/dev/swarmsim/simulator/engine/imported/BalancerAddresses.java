@@ -50,7 +50,7 @@ final class BalancerAddresses {
               .toList();
       List<String> free =
           network.getIpam().getConfigsList().stream()
-              .filter(config -> !Networks.isNodeLocal(network.getSpec()))
+              .filter(_ -> !Networks.isNodeLocal(network.getSpec()))
               .flatMap(BalancerAddresses::addresses)
               .filter(address -> !taken.contains(List.of(network.getId(), address)))
               .limit(nodes.size())

@@ -59,8 +59,7 @@ public final class PrivateFields {
     }
     var holder = new JsonTree(json);
     var hider =
-        new PrivateFields(
-            (kind, name, value) -> Optional.of(mask.text(name, value.toStringUtf8())));
+        new PrivateFields((_, name, value) -> Optional.of(mask.text(name, value.toStringUtf8())));
     Map<String, Object> fields = holder.fields();
     fields.replaceAll((name, value) -> value == null ? null : hider.replaced(holder, name, mask));
     return fields;

@@ -191,7 +191,7 @@ public final class SwarmFile implements ImportedCluster {
   public Optional<String> leader() {
     return liveManagers().stream()
         .min(Comparator.comparing(name -> !nodesByMachine.get(name).getManagerStatus().getLeader()))
-        .filter(name -> hasQuorum());
+        .filter(_ -> hasQuorum());
   }
 
   public Instant capturedAt() {

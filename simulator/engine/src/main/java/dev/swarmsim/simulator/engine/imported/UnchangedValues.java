@@ -78,7 +78,7 @@ final class UnchangedValues {
   }
 
   private PrivateFields fields(String ownerId) {
-    return new PrivateFields((kind, name, value) ->
+    return new PrivateFields((_, name, value) ->
         hidden.canCompare()
             ? Optional.of(hidden.placeholder(ownerId, name, value)).filter(placeholders::contains)
             : Optional.empty());

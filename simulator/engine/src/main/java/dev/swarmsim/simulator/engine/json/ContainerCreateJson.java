@@ -216,7 +216,7 @@ public final class ContainerCreateJson {
       spec.addAllArgs(spec.getArgsCount() == 0 ? image.process().getArgsList() : List.of());
     }
     // Only the client's own ports conflict with a shared network, so its Config keeps just those.
-    config.compute("ExposedPorts", (key, both) -> plan.config().get(key));
+    config.compute("ExposedPorts", (key, _) -> plan.config().get(key));
     return new ContainerPlan(
         plan.name(),
         task.build(),

@@ -70,7 +70,7 @@ final class ContainerNetworkJson {
       String published = Integer.toString(port.getPublishedPort());
       for (String address : Container.addressesOf(port)) {
         bindings
-            .computeIfAbsent(PortBindingParser.key(port), key -> new ArrayList<>())
+            .computeIfAbsent(PortBindingParser.key(port), _ -> new ArrayList<>())
             .add(new JsonObject().put("HostIp", address).put("HostPort", published).build());
       }
     }

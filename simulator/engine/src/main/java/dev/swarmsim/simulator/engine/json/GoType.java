@@ -54,14 +54,14 @@ record GoType(String name, Object zero, Decoder decoder) {
   }
 
   private static GoType scalar(String name, Object zero, Class<?> kind) {
-    return new GoType(name, zero, (json, place) -> kind.isInstance(json) ? json : null);
+    return new GoType(name, zero, (json, _) -> kind.isInstance(json) ? json : null);
   }
 
   static GoType integer(String name, long min, long max) {
     return new GoType(
         name,
         0L,
-        (json, place) ->
+        (json, _) ->
             (json instanceof Long || json instanceof Integer)
                     && json instanceof Number number
                     && number.longValue() >= min

@@ -20,7 +20,7 @@ public final class NodeNetworkJson {
   /** Returns the summary used in lists, without containers. */
   public static Map<String, Object> listed(NetworkInfo info) {
     Map<String, Object> json = of(info);
-    json.computeIfPresent("Containers", (key, containers) -> Map.of());
+    json.computeIfPresent("Containers", (_, _) -> Map.of());
     return json;
   }
 

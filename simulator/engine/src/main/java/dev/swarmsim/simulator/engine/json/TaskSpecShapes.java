@@ -70,7 +70,7 @@ final class TaskSpecShapes {
                     NestedParts.objectAlways("Placement", "placement", PLACEMENT),
                     spec -> spec.getPlacement().getOmitted(),
                     spec -> spec.getPlacementBuilder().setOmitted(true)),
-                omittable("Networks", NETWORKS, TaskSpec::getNetworksFromService, spec -> {}),
+                omittable("Networks", NETWORKS, TaskSpec::getNetworksFromService, _ -> {}),
                 NestedParts.object("LogDriver", "log_driver", CommonShapes.DRIVER),
                 ScalarParts.numberAlways("ForceUpdate", "force_update", "uint64")));
     parts.addAll(more);

@@ -54,7 +54,7 @@ public final class Htpasswd {
         .map(String::strip)
         .filter(line -> line.startsWith(prefix))
         .map(line -> line.substring(prefix.length()))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .filter(HASH.asMatchPredicate())
         .filter(hash -> matches(hash, login.password()))
         .isPresent();

@@ -49,7 +49,7 @@ public record ImagePush(
     } catch (EngineException unreachable) {
       return sleep
           .apply(RegistryClient.delayNanos(unreachable))
-          .thenCompose(waited -> CompletableFuture.failedFuture(unreachable));
+          .thenCompose(_ -> CompletableFuture.failedFuture(unreachable));
     }
     List<Layer> layers = image.layers().reversed();
     layers.forEach(layer -> report(layer, "Preparing"));
@@ -58,12 +58,9 @@ public record ImagePush(
     }
     CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
     for (Layer layer : layers) {
-      chain =
-          chain
-              .thenCompose(previous -> attempt(layer, 1))
-              .thenAccept(status -> report(layer, status));
+      chain = chain.thenCompose(_ -> attempt(layer, 1)).thenAccept(status -> report(layer, status));
     }
-    return chain.thenApply(uploaded -> finish());
+    return chain.thenApply(_ -> finish());
   }
 
   private void report(Layer layer, String status) {
@@ -73,7 +70,7 @@ public record ImagePush(
   private CompletableFuture<String> attempt(Layer layer, int number) {
     return sleep
         .apply(LAYER_NANOS)
-        .thenCompose(connected -> upload(layer))
+        .thenCompose(_ -> upload(layer))
         .exceptionallyCompose(failure -> {
           if (number == MAX_ATTEMPTS || !(failure.getCause() instanceof EngineException error)) {
             return CompletableFuture.failedFuture(failure);
@@ -82,7 +79,7 @@ public record ImagePush(
           report(layer, "Retrying in " + seconds + " seconds");
           return sleep
               .apply(RegistryClient.delayNanos(error) + TimeUnit.SECONDS.toNanos(seconds))
-              .thenCompose(waited -> attempt(layer, number + 1));
+              .thenCompose(_ -> attempt(layer, number + 1));
         });
   }
 
@@ -97,7 +94,7 @@ public record ImagePush(
     }
     return sleep
         .apply(Math.min(layer.sizeBytes(), Tar.MAX_BYTES) * NANOS_PER_BYTE)
-        .thenApply(sent -> {
+        .thenApply(_ -> {
           client.finishUpload(location.get(), layer.blob());
           return "Pushed";
         });

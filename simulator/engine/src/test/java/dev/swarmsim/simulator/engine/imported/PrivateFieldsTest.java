@@ -61,7 +61,7 @@ class PrivateFieldsTest {
   void requestAndImportHideTheSameFieldsOfAService() {
     var spec = (ServiceSpec) filled(ServiceSpec.newBuilder(), "marker");
     ServiceSpec.Builder imported = spec.toBuilder();
-    new PrivateFields((kind, name, value) -> Optional.of("hidden")).replaceIn(imported);
+    new PrivateFields((_, _, _) -> Optional.of("hidden")).replaceIn(imported);
 
     List<String> kept = markers(PrivateFields.hideInJson(ServiceJson.spec(spec), MASK));
 

@@ -68,7 +68,7 @@ final class AntiAffinityKept implements PlaneListener {
   private void bound(Tree pod, SyncPlan.Step step) {
     bindings.put(pod.uid(), step.request().tree().text("target.name"));
     step.observe(result ->
-        bindings.computeIfPresent(pod.uid(), (uid, node) -> result.succeeded() ? node : null));
+        bindings.computeIfPresent(pod.uid(), (_, node) -> result.succeeded() ? node : null));
     Stream<Tree> others =
         pod.has(TERMS)
             ? cache.unsorted(ApiKind.POD).stream()

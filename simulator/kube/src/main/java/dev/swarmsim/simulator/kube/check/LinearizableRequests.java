@@ -53,17 +53,16 @@ record LinearizableRequests(CheckContext context) implements PlaneListener {
     long revision = result.body().revision();
     if (result.code() == 404 && request.verb() == ApiRequest.Verb.GET) {
       return Optional.of("does not find an object that exists")
-          .filter(text -> !atStart.isEmpty() && current(request).uid().equals(atStart.uid()));
+          .filter(_ -> !atStart.isEmpty() && current(request).uid().equals(atStart.uid()));
     } else if (!result.succeeded() || revision == 0) {
       return Optional.empty();
     } else if (revision > context.committed().revision()) {
       return Optional.of("returns a revision that is not committed");
     } else if (request.verb() == ApiRequest.Verb.LIST
         || request.verb() == ApiRequest.Verb.DELETE_COLLECTION) {
-      return Optional.of("returns a stale list")
-          .filter(text -> request.isRead() && revision < began);
+      return Optional.of("returns a stale list").filter(_ -> request.isRead() && revision < began);
     } else if (revision <= began) {
-      return Optional.of("returns a stale object").filter(text -> revision != atStart.revision());
+      return Optional.of("returns a stale object").filter(_ -> revision != atStart.revision());
     }
     return context
         .committed()
@@ -83,7 +82,6 @@ record LinearizableRequests(CheckContext context) implements PlaneListener {
             ? body.revision()
             : 0;
     return Optional.of("acknowledges an update that overwrites a newer version")
-        .filter(
-            text -> read != 0 && read != change.revision() && read != change.before().revision());
+        .filter(_ -> read != 0 && read != change.revision() && read != change.before().revision());
   }
 }

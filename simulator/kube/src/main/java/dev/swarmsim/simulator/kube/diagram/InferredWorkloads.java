@@ -71,7 +71,7 @@ final class InferredWorkloads {
   void remove(Tree pod) {
     String name = names.remove(pod.uid());
     if (name != null
-        && counts.compute(name, (same, count) -> count == 1 ? null : count - 1) == null
+        && counts.compute(name, (_, count) -> count == 1 ? null : count - 1) == null
         && !stored.test(name)) {
       rows.remove("service", name);
       workloads.serviceRemoved(name);

@@ -247,7 +247,7 @@ public final class KubeDrawing implements ObjectDrawing {
                 DiagramRows.shortened(
                     PodState.waiting(pod)
                         // The error of a deleted pod is the reason for its eviction, if any.
-                        .filter(one -> !pod.isDeleting())
+                        .filter(_ -> !pod.isDeleting())
                         .map(one -> one.text("state.waiting.message"))
                         .orElse(state.detail()),
                     DiagramRows.MAX_LINE_LENGTH));
@@ -314,7 +314,7 @@ public final class KubeDrawing implements ObjectDrawing {
                 "update",
                 rollouts.compute(
                     name,
-                    (same, before) -> KubeWorkloads.rollout(object, before == null ? "" : before)))
+                    (_, before) -> KubeWorkloads.rollout(object, before == null ? "" : before)))
             .put("networks", List.of())
             .put("ports", List.of())
             .build());

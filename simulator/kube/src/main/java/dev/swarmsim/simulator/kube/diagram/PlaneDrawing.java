@@ -62,6 +62,6 @@ public record PlaneDrawing(DiagramCanvas canvas, KubeDrawing objects, KubeSoftwa
             words,
             calledNanos,
             Optional.of(result.isServerError() ? result.message() : result.body().text("reason"))
-                .filter(error -> !result.succeeded())));
+                .filter(_ -> !result.succeeded())));
   }
 }

@@ -302,7 +302,7 @@ public final class EtcdFiles implements DataDirectories {
 
   @Override
   public void clear() {
-    directories.replaceAll(any -> Optional.empty());
+    directories.replaceAll(_ -> Optional.empty());
     opened.clear();
   }
 }

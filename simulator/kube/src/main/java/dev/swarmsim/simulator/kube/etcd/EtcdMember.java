@@ -269,7 +269,7 @@ public final class EtcdMember implements RaftHost.Application, MessagePort.Recei
         clients.send(
             store
                 .since(after.revision())
-                .filter(changes -> after.history() == group.history().number())
+                .filter(_ -> after.history() == group.history().number())
                 .<KubeMessage>map(KubeMessage.Changes::new)
                 .orElseGet(() -> contents(watched)));
       }

@@ -254,7 +254,7 @@ public final class EtcdPod {
 
   /** Returns the member that has a directory open. */
   Optional<EtcdMember> userOf(DataDirectory data) {
-    return member.filter(any -> lastStarted.equals(Optional.of(data)));
+    return member.filter(_ -> lastStarted.equals(Optional.of(data)));
   }
 
   /** Returns the directory of its log on the disk; empty if it has no data. */
@@ -356,7 +356,7 @@ public final class EtcdPod {
 
   /** Returns the error with which it has exited, while it waits for the next attempt. */
   public Optional<String> exit() {
-    return exit.filter(error -> member.isEmpty());
+    return exit.filter(_ -> member.isEmpty());
   }
 
   /** Returns how long a new process must wait because the last one has exited; 0 if none has. */
@@ -391,7 +391,7 @@ public final class EtcdPod {
     } catch (DiskException | CorruptLogException unreadable) {
       infrastructure.log("etcd on %s cannot start: %s".formatted(machine, unreadable.getMessage()));
       diskFailed = true;
-      staticPod().ifPresent(own -> exit(process, unreadable.getMessage()));
+      staticPod().ifPresent(_ -> exit(process, unreadable.getMessage()));
     } catch (EtcdException fatal) {
       exit(process, fatal.getMessage());
     }
@@ -401,7 +401,7 @@ public final class EtcdPod {
   /** Called when the files of a data directory have changed. */
   void filesChanged() {
     reportChange();
-    member.ifPresent(running -> onFileChange.run());
+    member.ifPresent(_ -> onFileChange.run());
   }
 
   /** A renamed directory stays mounted in the container, so only a deleted one is fatal. */
@@ -442,7 +442,7 @@ public final class EtcdPod {
 
   /** Called when a disk error has stopped the member. */
   void diskFailed(SimProcess process, String error) {
-    staticPod().ifPresent(own -> exit(process, error));
+    staticPod().ifPresent(_ -> exit(process, error));
     member = Optional.empty();
     diskFailed = true;
     infrastructure.changed();

@@ -69,7 +69,7 @@ public final class OperatorRequests {
    * @param nanos when the client gives up; until then the request may wait for a leader
    */
   public void read(long nanos, Consumer<Optional<EtcdError>> result) {
-    request(nanos, id -> Optional.empty(), result);
+    request(nanos, _ -> Optional.empty(), result);
   }
 
   /** Proposes a change of members, unless the strict check objects; see {@link #read}. */

@@ -54,8 +54,7 @@ record DrainReasons(ObjectCache objects) {
     for (Tree pod : pods) {
       diagnose
           .apply(pod)
-          .ifPresent(
-              cause -> names.computeIfAbsent(cause, first -> new ArrayList<>()).add(pod.name()));
+          .ifPresent(cause -> names.computeIfAbsent(cause, _ -> new ArrayList<>()).add(pod.name()));
     }
     return names.entrySet().stream().map(cause -> cause.getKey().about(cause.getValue()));
   }

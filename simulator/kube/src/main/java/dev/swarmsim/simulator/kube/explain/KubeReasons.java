@@ -77,7 +77,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
 
   @Override
   public boolean isAboutQuorum(String subject) {
-    return PLANE.contains(subject) && new KubeSubjects(cluster).find(subject, any -> {}).isEmpty();
+    return PLANE.contains(subject) && new KubeSubjects(cluster).find(subject, _ -> {}).isEmpty();
   }
 
   @Override
@@ -244,7 +244,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
               case "Node" -> node(object, diagnosis);
               default -> workload(object, diagnosis);
             })
-        .or(() -> Optional.of(subject).filter(PLANE::contains).map(word -> plane()))
+        .or(() -> Optional.of(subject).filter(PLANE::contains).map(_ -> plane()))
         .orElseThrow(() ->
             new NoSuchSubjectException(
                 "\"%s\" does not exist now%s a workload, a pod, a node, kubectl or elections"
@@ -309,7 +309,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
                 ofFiles.stream(),
                 new MemberReasons(cluster).conclusions(),
                 Stream.of(KubeNode.CONTROLLER_MANAGER, KubeNode.SCHEDULER)
-                    .filter(program -> !isExplained)
+                    .filter(_ -> !isExplained)
                     .flatMap(program -> plane.obstacle(program).stream()),
                 new DiskReasons(cluster).ofDisks().stream(),
                 new WebhookReasons(cluster.objects()).ofAllWebhooks())
@@ -350,7 +350,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
     return Stream.concat(
             pods.stream().limit(MAX_PODS).map(KubeReasons::status),
             Stream.of("and " + (pods.size() - MAX_PODS) + " more pods")
-                .filter(more -> pods.size() > MAX_PODS))
+                .filter(_ -> pods.size() > MAX_PODS))
         .toList();
   }
 
@@ -359,8 +359,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
     var causes = new LinkedHashMap<Conclusion, List<String>>();
     for (Tree pod : pods) {
       causes(pod, diagnosis)
-          .forEach(
-              cause -> causes.computeIfAbsent(cause, first -> new ArrayList<>()).add(pod.name()));
+          .forEach(cause -> causes.computeIfAbsent(cause, _ -> new ArrayList<>()).add(pod.name()));
     }
     Optional<Conclusion> obstacle = ofController(workload, diagnosis).map(UnitCause::conclusion);
     obstacle.ifPresent(causes::remove);
@@ -395,7 +394,7 @@ public record KubeReasons(KubeSoftware cluster) implements Reasons, Diagnosis {
   private Optional<UnitCause> podSecurity(Tree workload) {
     return new PodSecurity(cluster.objects())
         .rejection(workload.namespace(), workload.tree("spec.template"))
-        .filter(any -> !workload.has("status.completionTime"))
+        .filter(_ -> !workload.has("status.completionTime"))
         .map(cause ->
             new UnitCause(
                 Kind.NOT_ADMITTED,

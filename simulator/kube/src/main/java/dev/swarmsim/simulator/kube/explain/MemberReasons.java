@@ -41,7 +41,7 @@ record MemberReasons(KubeSoftware cluster) {
     }
     return member
         .filter(EtcdMember::isLearner)
-        .map(learner -> "its member of etcd is a learner, which serves no request");
+        .map(_ -> "its member of etcd is a learner, which serves no request");
   }
 
   /** Returns lines about the members that are not ordinary voters, and about given-up writes. */
@@ -114,7 +114,7 @@ record MemberReasons(KubeSoftware cluster) {
   private Optional<Conclusion> ofPeerUrls() {
     List<String> urls =
         members().stream()
-            .filter(member -> members().size() > 1)
+            .filter(_ -> members().size() > 1)
             .map(EtcdPeer::peerUrl)
             .filter(url -> cluster.etcd().urls().peerMachine(url).isEmpty())
             .toList();

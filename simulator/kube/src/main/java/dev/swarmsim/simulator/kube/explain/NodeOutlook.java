@@ -126,7 +126,7 @@ public record NodeOutlook(String name, Phase phase, String silence, OptionalLong
     var byZone = new HashMap<String, Boolean>();
     return objects.all(ApiKind.NODE).stream()
         .filter(node -> !Conditions.holds(node, "Ready"))
-        .filter(node -> byZone.computeIfAbsent(Nodes.zone(node), zone -> isSpared(objects, node)))
+        .filter(node -> byZone.computeIfAbsent(Nodes.zone(node), _ -> isSpared(objects, node)))
         .map(Tree::name)
         .toList();
   }

@@ -45,7 +45,7 @@ public record PlaneOutlook(KubeSoftware cluster) {
    * leader.
    */
   public List<String> workingServers() {
-    Optional<String> leader = cluster.facts().leader().filter(one -> commits());
+    Optional<String> leader = cluster.facts().leader().filter(_ -> commits());
     return cluster.liveMembers().stream()
         .filter(name ->
             cluster.node(name).isLive(KubeNode.API_SERVER)
@@ -188,7 +188,7 @@ public record PlaneOutlook(KubeSoftware cluster) {
                     "no API server can use etcd",
                     "each API server uses only the member of etcd on its machine",
                     "start the API server of a control plane that has the quorum")))
-        .filter(conclusion -> workingServers().isEmpty());
+        .filter(_ -> workingServers().isEmpty());
   }
 
   /**
@@ -214,7 +214,7 @@ public record PlaneOutlook(KubeSoftware cluster) {
     }
     boolean candidate = hasCandidate(program);
     return outage()
-        .or(() -> new DiskReasons(cluster).ofAllWrites().filter(slow -> candidate))
+        .or(() -> new DiskReasons(cluster).ofAllWrites().filter(_ -> candidate))
         .or(() ->
             Optional.of(
                 new Conclusion(

@@ -104,7 +104,7 @@ record PodDiagnosis(
     for (Tree pod : pods) {
       PlacementObstacle obstacle = obstacles.get(pod.uid());
       if (obstacle != null && !Pods.node(pod).isEmpty()) {
-        names.computeIfAbsent(obstacle.ofReplacement(), first -> new ArrayList<>()).add(pod.name());
+        names.computeIfAbsent(obstacle.ofReplacement(), _ -> new ArrayList<>()).add(pod.name());
       }
     }
     return names.entrySet().stream().map(cause -> cause.getKey().about(cause.getValue()));

@@ -65,7 +65,7 @@ public final class PodObstacles {
       PlacementObstacle obstacle =
           ofBatch.computeIfAbsent(
               why,
-              first ->
+              _ ->
                   new PlacementObstacle(
                       selector(pod.tree("spec")), why.lost(), why.rejected(), why.certain()));
       if (!isUnschedulable(pod) || obstacle.addsToMessage()) {

@@ -78,12 +78,12 @@ record ProgramAssumptions(KubeSoftware cluster) {
                 "swarmsim cannot run the image's own command, and assumes that it keeps running,"
                     + " whatever it needs")
             : run.assumption()
-                .filter(unknown -> !reported)
+                .filter(_ -> !reported)
                 .map("swarmsim cannot run %s, and assumes that it works"::formatted);
     return Stream.concat(
         assumed.stream(),
         container.trees("env").stream()
-            .filter(variable -> serves)
+            .filter(_ -> serves)
             .flatMap(variable -> doubt(pod, container, variable).stream()));
   }
 
@@ -148,7 +148,7 @@ record ProgramAssumptions(KubeSoftware cluster) {
         .filter(found ->
             found.has("spec.selector")
                 && new TrafficReasons(objects()).backends(found).stream().noneMatch(Pods::isReady))
-        .map(found -> "the service " + name + ", which has no ready pod");
+        .map(_ -> "the service " + name + ", which has no ready pod");
   }
 
   private Optional<String> missingFile(Tree pod, Tree container, String path) {

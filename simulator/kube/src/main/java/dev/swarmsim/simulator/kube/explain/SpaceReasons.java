@@ -38,6 +38,6 @@ record SpaceReasons(KubeSoftware cluster) {
                     + " leases; reads and deletions work, and containers keep running",
                 "--quota-backend-bytes, which limits the file of each member, with its free space",
                 "etcdctl compact, then defrag on every member, then disarm"))
-        .filter(conclusion -> new EtcdSpace(cluster).isAlarmed());
+        .filter(_ -> new EtcdSpace(cluster).isAlarmed());
   }
 }

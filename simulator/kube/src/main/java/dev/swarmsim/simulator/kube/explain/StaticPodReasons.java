@@ -50,7 +50,7 @@ record StaticPodReasons(KubeSoftware cluster) {
     }
     return container.isStopping()
         ? Optional.of("is being stopped" + count)
-        : Optional.of("runs" + count).filter(any -> restarts > 0);
+        : Optional.of("runs" + count).filter(_ -> restarts > 0);
   }
 
   /** Returns the faults in the files of one machine. */
@@ -89,7 +89,7 @@ record StaticPodReasons(KubeSoftware cluster) {
   private Optional<Conclusion> ofData(String machine, KubeadmNode own) {
     return own.containers()
         .running(PlaneProgram.ETCD)
-        .filter(any -> cluster.node(machine).etcdPod().hasReplacedFiles())
+        .filter(_ -> cluster.node(machine).etcdPod().hasReplacedFiles())
         .map(container ->
             new Conclusion(
                 "etcd on %s still uses its old files, which are no longer in its data directory"

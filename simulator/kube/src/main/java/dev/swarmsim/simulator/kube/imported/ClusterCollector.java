@@ -171,7 +171,7 @@ public final class ClusterCollector {
     List<?> items = list.get("items") instanceof List<?> some ? some : List.of();
     if (items.isEmpty()) {
       (kind.isEmpty()
-              ? SavedKinds.ofPath(source, 2).filter(any -> alone)
+              ? SavedKinds.ofPath(source, 2).filter(_ -> alone)
               : SavedKinds.ofEmptyList(type))
           .ifPresent(known -> {
             objects.putIfAbsent(known, new TreeMap<>());
@@ -191,7 +191,7 @@ public final class ClusterCollector {
   }
 
   private Optional<Tree> addObject(String source, boolean named, Tree object) {
-    Optional<ApiKind> known = SavedKinds.of(object, source).filter(any -> object.has("metadata"));
+    Optional<ApiKind> known = SavedKinds.of(object, source).filter(_ -> object.has("metadata"));
     if (known.isEmpty()) {
       if (!custom.offer(object) && !object.name().isEmpty() && object.has("kind")) {
         note("objects of the kinds", object.text("kind") + " (" + object.text("apiVersion") + ")");

@@ -342,7 +342,7 @@ public final class ClusterFile implements ImportedCluster, ImportedObjects {
         notes,
         "assumed: the autoscalers %s keep their replicas until you state a load",
         ApiKind.AUTOSCALER,
-        any -> true);
+        _ -> true);
     note(
         notes,
         "assumed: the storage classes %s provision any volume at once",

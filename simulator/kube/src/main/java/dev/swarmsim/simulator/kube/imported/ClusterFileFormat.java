@@ -62,7 +62,7 @@ final class ClusterFileFormat {
     if (large) {
       var parts = new RepeatedParts();
       lists.values().forEach(objects -> objects.forEach(parts::count));
-      lists.replaceAll((kind, objects) -> objects.stream().map(parts::shorten).toList());
+      lists.replaceAll((_, objects) -> objects.stream().map(parts::shorten).toList());
       writeList("parts", parts.table(), text);
     }
     ImportedKinds.ALL.stream()

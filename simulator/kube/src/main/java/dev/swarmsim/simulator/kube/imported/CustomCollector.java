@@ -91,7 +91,7 @@ public final class CustomCollector {
     Stream.concat(CustomResources.FIXED_LISTS.stream(), served().stream())
         .filter(name -> !complete.contains(name))
         .forEach(name -> unread.putIfAbsent(name, CustomResources.NOT_SAVED));
-    objects.replaceAll((id, object) ->
+    objects.replaceAll((_, object) ->
         object.withServices(
             object.services().stream()
                 .filter(one -> services.containsKey(one.key()))

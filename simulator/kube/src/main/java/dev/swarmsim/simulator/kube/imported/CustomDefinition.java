@@ -53,8 +53,7 @@ public record CustomDefinition(Tree stored) {
     Tree properties =
         schema
             .tree("properties")
-            .mapValues(
-                (name, field) -> field instanceof Tree inner ? orNull(defaults(inner)) : null);
+            .mapValues((_, field) -> field instanceof Tree inner ? orNull(defaults(inner)) : null);
     return Tree.of(
         "default",
         schema.get("default"),

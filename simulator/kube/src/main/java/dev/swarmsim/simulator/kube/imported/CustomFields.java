@@ -94,7 +94,7 @@ final class CustomFields {
   private static Object withoutNulls(Object value) {
     return switch (value) {
       case Tree tree ->
-          tree.mapValues((key, inner) -> inner == Tree.Null.NULL ? null : withoutNulls(inner));
+          tree.mapValues((_, inner) -> inner == Tree.Null.NULL ? null : withoutNulls(inner));
       case List<?> items -> items.stream().map(CustomFields::withoutNulls).toList();
       default -> value;
     };

@@ -100,7 +100,7 @@ public record CustomResources(
   /** Returns a copy without the hash key, and so without the objects' hashes. */
   CustomResources withoutKey() {
     var named = new TreeMap<>(objects);
-    named.replaceAll((id, object) -> object.withoutHashes());
+    named.replaceAll((_, object) -> object.withoutHashes());
     return new CustomResources(HiddenValues.NONE, definitions, named, unread);
   }
 

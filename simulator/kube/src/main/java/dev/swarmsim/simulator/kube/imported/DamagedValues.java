@@ -72,7 +72,7 @@ final class DamagedValues {
           value instanceof List<?> items
               ? items.stream().map(each).toList()
               : value instanceof Tree map && field.arity() == SchemaField.Arity.MAP
-                  ? map.mapValues((name, item) -> each.apply(item))
+                  ? map.mapValues((_, item) -> each.apply(item))
                   : each.apply(value);
       boolean sound = isSound(type, key, repaired);
       if (!sound || field.type() == null) {

@@ -50,7 +50,7 @@ public record DerivedSecret(String namespace, String name, List<String> keys) {
         creates ? target.text("name", object.name()) : "",
         Stream.concat(
             template.tree("data").keys().stream(),
-            items(object, "spec.data").filter(any -> !replaced).map(one -> one.text("secretKey"))));
+            items(object, "spec.data").filter(_ -> !replaced).map(one -> one.text("secretKey"))));
   }
 
   /** Returns the objects in a list, and skips the rest: a custom resource may have any shape. */

@@ -76,7 +76,7 @@ public final class GrowingGroups {
       List<Tree> members = members(capture, label);
       var byZone = new TreeMap<String, Tree>();
       members.forEach(
-          member -> byZone.computeIfAbsent(Nodes.zone(member), zone -> template(member, members)));
+          member -> byZone.computeIfAbsent(Nodes.zone(member), _ -> template(member, members)));
       groups.add(
           new Growing(
               label,

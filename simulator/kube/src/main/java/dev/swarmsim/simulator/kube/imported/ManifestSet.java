@@ -207,7 +207,7 @@ public final class ManifestSet {
                 placed
                     .tree("data")
                     .putAll(placed.tree("stringData"))
-                    .mapValues((name, value) -> SECRET_VALUE));
+                    .mapValues((_, _) -> SECRET_VALUE));
   }
 
   /** Returns whether the manifests have no object at all. */

@@ -219,7 +219,7 @@ public final class ObservedPrograms {
       // An eviction or a deletion says nothing of the program.
       boolean byItself =
           Pods.isActive(pod) || (task && !pod.isDeleting() && !pod.has("status.reason"));
-      return Optional.of(crash(ended)).filter(any -> byItself);
+      return Optional.of(crash(ended)).filter(_ -> byItself);
     }
     return Pods.isFinished(pod) ? Optional.empty() : waiting(pod, container, status);
   }
@@ -233,12 +233,12 @@ public final class ObservedPrograms {
           Optional.of(Program.endless(State.LACKS_IMAGE));
       case "ContainerCreating", "PodInitializing" ->
           Optional.of(stuck)
-              .filter(any -> Pods.allContainers(pod).getFirst().equals(container))
-              .filter(any -> age(pod.text("status.startTime")) > CREATION_NANOS)
-              .filter(any -> !disks.waitsForAnotherNode(pod));
+              .filter(_ -> Pods.allContainers(pod).getFirst().equals(container))
+              .filter(_ -> age(pod.text("status.startTime")) > CREATION_NANOS)
+              .filter(_ -> !disks.waitsForAnotherNode(pod));
       default ->
           Optional.of(stuck)
-              .filter(any -> !AssumedObjects.namesMissing(status.text("state.waiting.message")));
+              .filter(_ -> !AssumedObjects.namesMissing(status.text("state.waiting.message")));
     };
   }
 
@@ -316,7 +316,7 @@ public final class ObservedPrograms {
         .or(() -> Optional.ofNullable(programs.get(key(pod.namespace(), container))))
         .or(() ->
             Optional.of(Program.endless(State.LACKS_IMAGE))
-                .filter(any -> missingImages.getOrDefault(container.text("image"), false)))
-        .or(() -> Optional.of(usual(pod, container)).filter(any -> hasHiddenCommand(container)));
+                .filter(_ -> missingImages.getOrDefault(container.text("image"), false)))
+        .or(() -> Optional.of(usual(pod, container)).filter(_ -> hasHiddenCommand(container)));
   }
 }

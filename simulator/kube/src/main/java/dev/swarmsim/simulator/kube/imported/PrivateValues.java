@@ -61,7 +61,7 @@ public final class PrivateValues {
 
   /** Returns one object without private values. Placeholders that it has already stay. */
   public static Tree hide(HiddenValues key, ApiKind kind, Tree object) {
-    return new PrivateValues(key, any -> true).hide(object.namespace(), kind, object);
+    return new PrivateValues(key, _ -> true).hide(object.namespace(), kind, object);
   }
 
   /**
@@ -69,12 +69,12 @@ public final class PrivateValues {
    * content of custom resources, so all texts in those are private too.
    */
   public static Tree hide(ValueMask mask, ApiKind kind, Tree object) {
-    return new PrivateValues(HiddenValues.NONE, any -> true, Optional.of(mask)).hide(kind, object);
+    return new PrivateValues(HiddenValues.NONE, _ -> true, Optional.of(mask)).hide(kind, object);
   }
 
   /** Returns a capture without private values, with this key and a note that counts them. */
   public static ClusterCapture hide(ClusterCapture capture, HiddenValues key) {
-    var values = new PrivateValues(key, any -> true);
+    var values = new PrivateValues(key, _ -> true);
     var objects = new TreeMap<ApiKind, List<Tree>>();
     capture
         .objects()
@@ -142,7 +142,7 @@ public final class PrivateValues {
   private Object allTexts(Object value) {
     return switch (value) {
       case String text -> mask.orElseThrow().text(text);
-      case Tree tree -> tree.mapValues((name, inner) -> allTexts(inner));
+      case Tree tree -> tree.mapValues((_, inner) -> allTexts(inner));
       case List<?> items -> items.stream().map(this::allTexts).toList();
       default -> value;
     };

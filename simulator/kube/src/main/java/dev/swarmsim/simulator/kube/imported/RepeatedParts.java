@@ -27,7 +27,7 @@ final class RepeatedParts {
   void count(Object value) {
     if (isLarge(value) && counts.merge(value, 1, Integer::sum) == 1) {
       if (value instanceof Tree tree) {
-        tree.forEach((key, inner) -> count(inner));
+        tree.forEach((_, inner) -> count(inner));
       } else if (value instanceof List<?> items) {
         items.forEach(this::count);
       }
@@ -47,7 +47,7 @@ final class RepeatedParts {
     }
     Object shortened =
         switch (value) {
-          case Tree tree -> tree.mapValues((key, inner) -> shorten(inner));
+          case Tree tree -> tree.mapValues((_, inner) -> shorten(inner));
           case List<?> items -> items.stream().map(this::shorten).toList();
           default -> value;
         };

@@ -93,7 +93,7 @@ final class RequestedNodes {
       }
     });
     specs.forEach(this::addTopology);
-    Stream.of("a", "b", "c").filter(any -> zones.size() < ZONES).forEachOrdered(zones::add);
+    Stream.of("a", "b", "c").filter(_ -> zones.size() < ZONES).forEachOrdered(zones::add);
     perPool = Math.max(perPool, zones.size());
     specs.forEach(this::addLabels);
   }
@@ -103,7 +103,7 @@ final class RequestedNodes {
     long share = Math.min(Math.ceilDiv(replicas, NODES - NODES / ZONES), 110);
     Pods.resources(pod, "requests")
         .forEach((name, amount) ->
-            LongStream.range(0, share).forEach(any -> needed.merge(name, amount, Quantity::plus)));
+            LongStream.range(0, share).forEach(_ -> needed.merge(name, amount, Quantity::plus)));
     boolean apart =
         !apartTerms(pod.tree("spec")).isEmpty()
             || Pods.allContainers(pod).stream()

@@ -70,7 +70,7 @@ final class SchemaWalk {
       return switch (field.arity()) {
         case ONE -> each.apply(value);
         case LIST -> ((List<?>) value).stream().map(each).toList();
-        case MAP -> ((Tree) value).mapValues((name, item) -> each.apply(item));
+        case MAP -> ((Tree) value).mapValues((_, item) -> each.apply(item));
       };
     });
   }

@@ -56,7 +56,7 @@ public final class Credentials {
   /** Returns why etcd rejects a client certificate; empty if it accepts the certificate. */
   public static Optional<String> rejection(String certificate) {
     return Optional.of("error reading server preface: remote error: tls: certificate required")
-        .filter(any ->
-            !nameIn(certificate).orElse("").matches("(etcd/.*|apiserver-etcd-client)\\.crt"));
+        .filter(
+            _ -> !nameIn(certificate).orElse("").matches("(etcd/.*|apiserver-etcd-client)\\.crt"));
   }
 }

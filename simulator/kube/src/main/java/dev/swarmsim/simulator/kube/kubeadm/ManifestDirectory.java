@@ -46,7 +46,7 @@ public final class ManifestDirectory implements Consumer<FileChange> {
   /** The files that wait to be read, each with whether it was removed meanwhile. */
   private final Map<String, Boolean> changed = new LinkedHashMap<>();
 
-  private Consumer<Collection<Tree>> receiver = all -> {};
+  private Consumer<Collection<Tree>> receiver = _ -> {};
   private boolean scanDue;
 
   /** Reads the directory. The caller passes on the changes of the machine's files. */

@@ -62,7 +62,7 @@ public final class PlaneContainers {
   private final List<PlaneContainer> containers = new ArrayList<>();
   private final Set<PlaneProgram> hasRun = EnumSet.noneOf(PlaneProgram.class);
   private final Set<String> noted = new TreeSet<>();
-  private Consumer<String> onExit = uid -> {};
+  private Consumer<String> onExit = _ -> {};
 
   public PlaneContainers(KubeadmFiles files, EtcdGroups etcd, Machine machine) {
     this.files = files;

@@ -118,7 +118,7 @@ record ContainerProbes(PodHost host, Timers timers) {
             .get()
             .lifecycle()
             .scriptedProbesPassForNanos(timeoutNanos)
-            .or(() -> observed(own, handler).map(health -> Long.MAX_VALUE));
+            .or(() -> observed(own, handler).map(_ -> Long.MAX_VALUE));
     long nanos = given.orElseGet(() -> idleForNanos(PodHost.label(own, PodHost.POD_UID)));
     long sinceNanos = timers.monotonicNanos();
     RecentActivity activity = host.activity();
@@ -233,7 +233,7 @@ record ContainerProbes(PodHost host, Timers timers) {
             Optional<String> assumed =
                 process
                     .assumption()
-                    .filter(unknown -> exitCode == 0)
+                    .filter(_ -> exitCode == 0)
                     .map(unknown -> "swarmsim cannot run " + unknown);
             finish(
                 assumed.isPresent()

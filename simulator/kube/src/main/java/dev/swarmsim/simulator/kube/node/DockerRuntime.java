@@ -69,7 +69,7 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
   /** The containers that are created and not yet started; never iterated. */
   private final Set<String> starting = new HashSet<>();
 
-  private Consumer<String> onExit = uid -> {};
+  private Consumer<String> onExit = _ -> {};
   private Runnable onMemoryChange = () -> {};
 
   DockerRuntime(
@@ -398,7 +398,7 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
           host.reportChange();
           call(
               docker -> docker.lifecycle().start(id),
-              (started, failure) -> {
+              (_, _) -> {
                 starting.remove(id);
                 if (memory(uid).stream().anyMatch(use -> use.bytes() > 0 || use.grows())) {
                   onMemoryChange.run();
@@ -417,7 +417,7 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
   public void stop(String id, long graceNanos) {
     call(
         docker -> docker.lifecycle().stop(id, OptionalLong.of(graceNanos)),
-        (stopped, error) -> {
+        (_, error) -> {
           if (error.equals(NO_ENGINE)) {
             timers.after(Times.SECOND, () -> stop(id, graceNanos));
           }
@@ -436,7 +436,7 @@ sealed class DockerRuntime implements PodRuntime permits KubeadmRuntime {
     host.reportChange();
     call(
         docker -> docker.lifecycle().remove(id, true, true),
-        (removed, error) -> {
+        (_, error) -> {
           if (error.equals(NO_ENGINE)) {
             timers.after(Times.SECOND, () -> remove(id));
           }

@@ -175,7 +175,7 @@ public final class ImportedNode {
 
   /** Returns the imported version of a pod whose status the kubelet has yet to reach. */
   Optional<Tree> catchingUp(String uid) {
-    return Optional.ofNullable(pods.get(uid)).filter(pod -> catchingUp.contains(uid));
+    return Optional.ofNullable(pods.get(uid)).filter(_ -> catchingUp.contains(uid));
   }
 
   void caughtUp(String uid) {
@@ -383,13 +383,13 @@ public final class ImportedNode {
           new PodRuntime.Pulled("it could not be pulled when the cluster was imported", 0));
     }
     return Optional.of(new PodRuntime.Pulled("", 0))
-        .filter(any -> resumes(pod.uid(), container.text("name")));
+        .filter(_ -> resumes(pod.uid(), container.text("name")));
   }
 
   /** Returns the error of a container that is never created. */
   Optional<String> creationError(PodRuntime.Launch launch) {
     return Optional.of("it could not be created when the cluster was imported")
-        .filter(any -> is(launch.pod(), launch.container(), ObservedPrograms.State.STUCK));
+        .filter(_ -> is(launch.pod(), launch.container(), ObservedPrograms.State.STUCK));
   }
 
   /** Returns whether a container is new to the copy, and has a command that really runs. */
@@ -429,8 +429,7 @@ public final class ImportedNode {
   Optional<SimAnnotations.Exit> exit(Tree pod, Tree container) {
     return programs
         .of(pod, container)
-        .filter(
-            any -> scripted.of(PodHost.workload(pod), container.text("image")).exits().isEmpty())
+        .filter(_ -> scripted.of(PodHost.workload(pod), container.text("image")).exits().isEmpty())
         .map(program -> new SimAnnotations.Exit(program.exitCode(), program.runNanos()));
   }
 
@@ -475,7 +474,7 @@ public final class ImportedNode {
         programs.of(pod, container).map(ObservedPrograms.Program::state);
     if (state.isEmpty()) {
       return Optional.of(PodRuntime.Health.ASSUMED)
-          .filter(any -> handler.texts("exec.command").stream().anyMatch(HiddenValues::isHidden));
+          .filter(_ -> handler.texts("exec.command").stream().anyMatch(HiddenValues::isHidden));
     }
     boolean fails =
         handler.text("kind").equals("readiness") && state.get() != ObservedPrograms.State.WORKS;

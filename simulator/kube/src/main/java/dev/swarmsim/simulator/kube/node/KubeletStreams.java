@@ -159,7 +159,7 @@ final class KubeletStreams {
     }
 
     private void open(PlaneContainer container) {
-      input = text -> {};
+      input = _ -> {};
       if (request.kind().equals("log")) {
         PlaneStreams.sendLog(
             container,

@@ -139,8 +139,7 @@ public final class PodHost {
                 infrastructure.queue(), behaviours, infrastructure.streams(), machine.plan()));
     containers.platform().shareMemory();
     this.networks = new LocalNetworks(infrastructure.streams().stream("networks", name));
-    this.files =
-        containers.platform().containerHost(event -> {}, task -> {}, task -> Map.of()).files();
+    this.files = containers.platform().containerHost(_ -> {}, _ -> {}, _ -> Map.of()).files();
     this.routes = new ServiceRoutes(name);
     this.network = network;
     network.add(this);
@@ -308,7 +307,7 @@ public final class PodHost {
         .filter(one ->
             !one.container().state().alive()
                 && label(one.container(), ContainerLaunches.CONTAINER_NAME).equals(container))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .flatMap(one -> one.lifecycle().memoryKill());
   }
 

@@ -232,7 +232,7 @@ public final class PodNetwork {
       return forward(from, client, address, port).orElseGet(Route.Closed::new);
     }
     return reachable(from, address)
-        .filter(node -> machines.containsKey(address))
+        .filter(_ -> machines.containsKey(address))
         .filter(node -> filters.firewall(from.name(), node.name(), port).isEmpty())
         .flatMap(node -> forward(node, client, "", port))
         .orElseGet(() -> direct(from, client, address, port, true));

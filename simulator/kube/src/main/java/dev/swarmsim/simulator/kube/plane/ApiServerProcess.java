@@ -338,7 +338,7 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
           .map(Pending::request)
           .filter(Objects::nonNull)
           .forEach(request -> port.send(etcd, request));
-      pending.replaceAll((id, sent) -> new Pending(sent.deadlineNanos(), null, sent.callback()));
+      pending.replaceAll((_, sent) -> new Pending(sent.deadlineNanos(), null, sent.callback()));
     }
     switch (message) {
       case KubeMessage.Contents contents -> load(contents);
@@ -453,8 +453,8 @@ public final class ApiServerProcess implements EtcdClient, MessagePort.Receiver 
     open.put(id, () -> {});
     server.whenRecent(
         ApiRequest.list(watch.filter().kind(), ""),
-        failure -> end.run(),
-        () -> open.computeIfPresent(id, (same, placeholder) -> follow(client, watch, end)));
+        _ -> end.run(),
+        () -> open.computeIfPresent(id, (_, _) -> follow(client, watch, end)));
   }
 
   private void reportKindsInUse(String client) {

@@ -125,8 +125,7 @@ public final class CommittedObjects {
   }
 
   private Optional<CommittedChange> put(long timeNanos, StoreChange stored) {
-    revisions.compute(
-        stored.key(), (key, old) -> stored.value() == null ? null : stored.revision());
+    revisions.compute(stored.key(), (_, _) -> stored.value() == null ? null : stored.revision());
     int slash = stored.key().indexOf('/');
     return ApiKind.withPlural(stored.key().substring(0, slash))
         .map(kind -> put(timeNanos, kind, stored.key().substring(slash + 1), stored));

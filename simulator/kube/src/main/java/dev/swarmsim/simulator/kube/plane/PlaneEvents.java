@@ -159,7 +159,7 @@ public final class PlaneEvents {
       BooleanSupplier checked,
       Function<PlaneListener, Optional<Consumer<T>>> asks,
       Consumer<T> receiver) {
-    Consumer<T> checking = tap(history.checks(), asks, value -> {});
+    Consumer<T> checking = tap(history.checks(), asks, _ -> {});
     return tap(
         listeners,
         asks,

@@ -221,7 +221,7 @@ public final class KubeCluster implements SimCluster {
             platform.files(),
             platform.network().outside(),
             Optional.empty(),
-            software.node(node).kubeadm().map(own -> new KubeadmSystem(software, node))));
+            software.node(node).kubeadm().map(_ -> new KubeadmSystem(software, node))));
   }
 
   @Override

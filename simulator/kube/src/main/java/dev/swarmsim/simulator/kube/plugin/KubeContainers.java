@@ -21,7 +21,7 @@ record KubeContainers(KubeSoftware cluster) implements ClusterContainers {
         .machine(node)
         .process(KubeNode.ENGINE)
         .filter(process -> !process.paused())
-        .flatMap(process -> cluster.node(node).engine());
+        .flatMap(_ -> cluster.node(node).engine());
   }
 
   @Override

@@ -162,7 +162,7 @@ final class KubeListableObjects extends ListableObjects {
       Selector selector = SelectorParser.parse(text);
       return item -> selector.matches(Tree.from(new TreeMap<>(item.labels())));
     } catch (IllegalArgumentException malformed) {
-      return item -> false;
+      return _ -> false;
     }
   }
 }

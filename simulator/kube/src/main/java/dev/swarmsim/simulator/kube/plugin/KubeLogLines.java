@@ -42,7 +42,7 @@ final class KubeLogLines {
               KubeLogLines::eviction,
               node ->
                   Optional.of(node.flag("spec.unschedulable") ? "is cordoned" : "is uncordoned")
-                      .filter(text -> !change.before().isEmpty()))
+                      .filter(_ -> !change.before().isEmpty()))
           .flatMap(
               describe -> lines(change, RunLogLine.Kind.NODE, object.name(), describe).stream())
           .toList();

@@ -74,7 +74,7 @@ final class EtcdCopies {
                 directory.path(),
                 "",
                 new DataVersion(directory.group().history().number(), directory.revision()),
-                Optional.of(new MemberId(directory.self().number())).filter(id -> canContinue)));
+                Optional.of(new MemberId(directory.self().number())).filter(_ -> canContinue)));
       }
     }
   }

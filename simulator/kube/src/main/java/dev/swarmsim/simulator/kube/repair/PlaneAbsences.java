@@ -183,7 +183,7 @@ record PlaneAbsences(KubeSoftware cluster, String machine) {
         .filter(program -> hasQuorum || program == PlaneProgram.ETCD)
         .filter(program -> containers.running(program).isEmpty())
         .findFirst()
-        .filter(program -> node().isLive(KubeNode.KUBELET))
+        .filter(_ -> node().isLive(KubeNode.KUBELET))
         .map(program ->
             absence(
                 "waits up to five minutes until its kubelet starts %s".formatted(program.command()),

@@ -51,7 +51,7 @@ record Crictl(ProgramCall call, KubeNode node) {
       return CompletableFuture.completedFuture(undefined(invented.get()));
     }
     return call.turn()
-        .thenApply(due ->
+        .thenApply(_ ->
             node.engine().isPresent()
                 ? action.applyAsInt(rest)
                 : fatal(

@@ -50,7 +50,7 @@ final class EndpointCommands {
                   .map(endpoint -> ask(run, endpoint, request.apply(etcd.only(endpoint))))
                   .toList();
           return CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
-              .thenApply(none -> responses.stream().map(CompletableFuture::join).toList());
+              .thenApply(_ -> responses.stream().map(CompletableFuture::join).toList());
         });
   }
 
@@ -226,7 +226,7 @@ final class EndpointCommands {
           var responses = new ArrayList<Response>();
           CompletableFuture<Void> last = ToolRun.done();
           for (String endpoint : all) {
-            last = last.thenCompose(none -> defragment(etcd, endpoint)).thenAccept(responses::add);
+            last = last.thenCompose(_ -> defragment(etcd, endpoint)).thenAccept(responses::add);
           }
           return last.thenRun(() -> failIfAny(responses, ""));
         });

@@ -115,7 +115,7 @@ record EtcdConnection(
 
   /** Like {@link #connect}, for requests that a learner rejects. */
   CompletableFuture<EtcdMember> voter() {
-    return request((member, result) -> result.accept(Optional.empty()));
+    return request((_, result) -> result.accept(Optional.empty()));
   }
 
   /** Returns a member once it has all that was committed before the call. */
@@ -218,9 +218,9 @@ record EtcdConnection(
     // The response may be given inside a step of Raft, so the tool continues in an event of its
     // own.
     return response
-        .handle((member, failure) -> member)
-        .thenCompose(member -> run.sleep(LATENCY_NANOS))
-        .thenCompose(none -> response);
+        .handle((member, _) -> member)
+        .thenCompose(_ -> run.sleep(LATENCY_NANOS))
+        .thenCompose(_ -> response);
   }
 
   private void reportHandshake(String error) {

@@ -54,8 +54,8 @@ record KubeadmClient(ToolRun run, List<String> servers) {
     var _ = run.sleep(REQUEST_NANOS).thenRun(() -> response.complete(ApiServer.timeout()));
     // The response is given on the server's process, so kubeadm continues in an event of its own.
     return response
-        .thenCompose(result -> run.sleep(Times.MILLISECOND))
-        .thenCompose(none -> response)
+        .thenCompose(_ -> run.sleep(Times.MILLISECOND))
+        .thenCompose(_ -> response)
         .thenApply(result -> {
           if (result.isServerError()) {
             throw new ToolException(result.message());

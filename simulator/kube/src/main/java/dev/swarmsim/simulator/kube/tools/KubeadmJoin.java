@@ -86,16 +86,16 @@ final class KubeadmJoin {
             PHASE + "preflight: couldn't validate the identity of the API Server",
             run.retry(
                     DISCOVERY_NANOS,
-                    () -> cluster.readConfiguration().thenCompose(found -> tokens.checkToken()))
+                    () -> cluster.readConfiguration().thenCompose(_ -> tokens.checkToken()))
                 .thenRun(tokens::checkAuthority))
-        .thenCompose(found -> controlPlane ? tokens.checkCertificates() : ToolRun.done())
-        .thenCompose(found -> controlPlane ? checkEtcd() : ToolRun.done())
-        .thenCompose(none -> requireFreeName())
-        .thenCompose(none -> controlPlane ? joinEtcd() : startWorker())
-        .thenCompose(none ->
+        .thenCompose(_ -> controlPlane ? tokens.checkCertificates() : ToolRun.done())
+        .thenCompose(_ -> controlPlane ? checkEtcd() : ToolRun.done())
+        .thenCompose(_ -> requireFreeName())
+        .thenCompose(_ -> controlPlane ? joinEtcd() : startWorker())
+        .thenCompose(_ ->
             KubeadmClient.wrapped(
                 PHASE + "kubelet-wait-bootstrap", run.retry(DISCOVERY_NANOS, this::registerNode)))
-        .thenCompose(none -> awaitControlPlane())
+        .thenCompose(_ -> awaitControlPlane())
         .thenRun(() ->
             run.print(
                 controlPlane
@@ -156,7 +156,7 @@ final class KubeadmJoin {
             "failed to dial endpoint %s with maintenance client".formatted(voter.clientUrl());
         asked =
             asked
-                .thenCompose(none ->
+                .thenCompose(_ ->
                     KubeadmClient.wrapped(error, cluster.etcd().only(voter.clientUrl()).connect()))
                 .thenRun(() -> {});
       }

@@ -60,7 +60,7 @@ final class KubeadmReset {
     return KubeadmClient.wrapped(
             "Unable to fetch the kubeadm-config ConfigMap from cluster",
             cluster.readConfiguration())
-        .thenCompose(found ->
+        .thenCompose(_ ->
             KubeadmClient.wrapped(
                 "Failed to remove etcd member",
                 run.retry(

@@ -116,7 +116,7 @@ public record KubeadmSystem(KubeSoftware cluster, String machine) implements Mac
         client.equals("docker")
             && String.join(" ", arguments).matches("(ps|container (ls|ps|list))( .*)?");
     return Optional.of("docker does not list the control plane; use crictl ps")
-        .filter(any -> lists && node().role() == KubeNode.Role.CONTROL_PLANE);
+        .filter(_ -> lists && node().role() == KubeNode.Role.CONTROL_PLANE);
   }
 
   @Override

@@ -68,7 +68,7 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
             .map(ToolOptions::count)
             .orElse(options.has("f") ? FOLLOWED_LINES : Integer.MAX_VALUE);
     return call.turn()
-        .thenCompose(due -> {
+        .thenCompose(_ -> {
           List<ProgramLog.Line> all =
               own().journal().lines().stream()
                   .filter(line -> line.dateNanos() >= sinceNanos)
@@ -152,7 +152,7 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
     ToolOptions.require(form.matches("-?(aux|ax|ef|e|A)w*"), "any form but ps aux and ps -ef");
     call.note("ps shows only the kubelet and the control plane, and only three columns");
     return call.turn()
-        .thenApply(due -> {
+        .thenApply(_ -> {
           call.print("USER         PID COMMAND\n");
           processes()
               .forEach(process ->
@@ -169,7 +169,7 @@ record ProcessPrograms(ProgramCall call, KubeNode node) {
         "a process outside the kubelet and the control plane");
     Predicate<String> matches = Crictl.pattern(pattern);
     return call.turn()
-        .thenApply(due -> {
+        .thenApply(_ -> {
           // Linux keeps only 15 characters of a name.
           List<Running> found =
               processes().stream()

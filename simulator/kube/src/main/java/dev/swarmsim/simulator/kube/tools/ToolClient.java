@@ -82,8 +82,8 @@ public record ToolClient(String name, KubeSoftware cluster)
     noteOnUnused(line, run.checksCredentials()).ifPresent(run::note);
     var _ =
         ToolRun.done()
-            .thenCompose(none -> line.command().action().apply(run))
-            .whenComplete((value, failure) -> end(run, failure, findings));
+            .thenCompose(_ -> line.command().action().apply(run))
+            .whenComplete((_, failure) -> end(run, failure, findings));
     return new Running(run.result(), () -> run.end(INTERRUPTED, ""));
   }
 
@@ -125,7 +125,7 @@ public record ToolClient(String name, KubeSoftware cluster)
       }
     }
     site.console()
-        .filter(any -> !cluster.hasStaticPods())
+        .filter(_ -> !cluster.hasStaticPods())
         .ifPresent(console -> reserve(line, console));
     return start(machine, text, site, notes, Findings.NONE);
   }

@@ -124,7 +124,7 @@ final class ToolRun {
       long endNanos, Supplier<CompletableFuture<T>> attempt, CompletableFuture<T> outcome) {
     var _ =
         done()
-            .thenCompose(none -> attempt.get())
+            .thenCompose(_ -> attempt.get())
             .whenComplete((value, failure) -> {
               if (failure == null) {
                 outcome.complete(value);

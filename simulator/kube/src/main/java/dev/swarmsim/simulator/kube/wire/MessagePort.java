@@ -93,7 +93,7 @@ public final class MessagePort implements Transport.Listener<List<KubeMessage>> 
     if (unsent.isEmpty()) {
       process.gate().execute(this::flush);
     }
-    unsent.computeIfAbsent(to, peer -> new ArrayList<>(2)).add(message);
+    unsent.computeIfAbsent(to, _ -> new ArrayList<>(2)).add(message);
   }
 
   /** Drops the messages to a peer that have not left in this turn. */

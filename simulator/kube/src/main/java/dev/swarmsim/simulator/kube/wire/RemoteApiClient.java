@@ -194,7 +194,7 @@ public final class RemoteApiClient implements ApiClient {
     } else if (reconnecting) {
       unopened.add(subscription);
     } else {
-      long id = await(failure -> {});
+      long id = await(_ -> {});
       watches.put(id, subscription);
       transmit(new KubeMessage.Watch(id, subscription.filter, subscription.position));
     }

@@ -64,7 +64,7 @@ public final class ManifestYaml {
    * @throws IllegalArgumentException if it is malformed or too large
    */
   public static Object read(String text) {
-    return read(text, (tree, line) -> {});
+    return read(text, (_, _) -> {});
   }
 
   /** Like {@link #read(String)}, and reports the line in which each mapping begins, from 0. */

@@ -20,7 +20,7 @@ public final class ExperimentCache {
     ExperimentResult result =
         results.computeIfAbsent(
             new Key(experiment, ScenarioWriter.write(scenario), seed),
-            key -> experiment.run(scenario, seed));
+            _ -> experiment.run(scenario, seed));
     if (results.size() > MAX_RESULTS) {
       results.pollFirstEntry();
     }

@@ -40,8 +40,8 @@ final class DrawnState {
       var row = (List<?>) item;
       if (KINDS.contains((String) row.get(1))) {
         tracks
-            .computeIfAbsent((String) row.get(1), kind -> new TreeMap<>())
-            .computeIfAbsent((String) row.get(2), key -> new TreeMap<>())
+            .computeIfAbsent((String) row.get(1), _ -> new TreeMap<>())
+            .computeIfAbsent((String) row.get(2), _ -> new TreeMap<>())
             .put(number(row.get(0)), Optional.ofNullable(row.get(3)));
       }
     }

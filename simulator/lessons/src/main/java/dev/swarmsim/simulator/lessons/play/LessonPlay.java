@@ -234,7 +234,7 @@ public final class LessonPlay {
     int during = stepNumber;
     BooleanSupplier open = () -> phase == Phase.TASK && stepNumber == during;
     noteTimeOfAction();
-    return phase == Phase.END ? exitCode -> {} : learner.typed(line, open);
+    return phase == Phase.END ? _ -> {} : learner.typed(line, open);
   }
 
   private void noteTimeOfAction() {

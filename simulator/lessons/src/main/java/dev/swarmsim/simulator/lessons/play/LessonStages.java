@@ -28,13 +28,13 @@ public final class LessonStages {
     this.main = main;
     this.swarm =
         Optional.of(lesson.scenario())
-            .filter(scenario -> lesson.both())
+            .filter(_ -> lesson.both())
             .map(scenario ->
                 WorldStage.open(
                     scenario.runBy(OrchestratorProfile.SWARM),
                     RunOptions.DEFAULT.withSeed(seed),
                     main.beganNanos()));
-    this.swarmDrawing = swarm.map(stage -> new DiagramRecorder(main.beganNanos()));
+    this.swarmDrawing = swarm.map(_ -> new DiagramRecorder(main.beganNanos()));
     swarm.ifPresent(stage -> {
       stage.watchedBy(swarmDrawing.orElseThrow());
       main.afterEachEvent(this::catchUp);

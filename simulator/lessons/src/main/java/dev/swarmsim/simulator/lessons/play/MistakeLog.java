@@ -73,10 +73,10 @@ final class MistakeLog implements Observer {
     var words = DockerWords.of(line);
     boolean task = open.getAsBoolean();
     if (!words.changes()) {
-      return exitCode -> {};
+      return _ -> {};
     } else if (task && judge.accepts(words)) {
       doubtful = Optional.empty();
-      return exitCode -> {};
+      return _ -> {};
     }
     String shown = Passwords.hide(line);
     var mistake = new Mistake(task ? judge.objection(shown) : unasked(shown), List.of(), before);
@@ -96,7 +96,7 @@ final class MistakeLog implements Observer {
 
   /** Called when the task ends: by the learner's own doing, or by its solution. */
   void taskEnded(boolean byLearner) {
-    doubtful.filter(command -> byLearner).ifPresent(mistakes::remove);
+    doubtful.filter(_ -> byLearner).ifPresent(mistakes::remove);
     doubtful = Optional.empty();
   }
 

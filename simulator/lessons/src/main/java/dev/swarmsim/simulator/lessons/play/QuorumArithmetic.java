@@ -46,8 +46,7 @@ final class QuorumArithmetic {
         .view()
         .machines()
         .cut()
-        .forEach(
-            link -> blocked.computeIfAbsent(link.from(), from -> new TreeSet<>()).add(link.to()));
+        .forEach(link -> blocked.computeIfAbsent(link.from(), _ -> new TreeSet<>()).add(link.to()));
     var sides = new LinkedHashMap<Set<String>, String>();
     blocked.forEach((node, peers) -> sides.merge(peers, node, (left, right) -> left + " " + right));
     return sides.isEmpty()

@@ -40,8 +40,7 @@ final class ReplicationLog implements Observer {
   @Override
   public void stepped(String group, RaftStep step) {
     names.put(step.raft().id(), step.node());
-    NavigableMap<Long, Long> writes =
-        unsynced.computeIfAbsent(step.node(), node -> new TreeMap<>());
+    NavigableMap<Long, Long> writes = unsynced.computeIfAbsent(step.node(), _ -> new TreeMap<>());
     if (step.input() instanceof Input.Persisted(long number)) {
       NavigableMap<Long, Long> synced = writes.headMap(number, true);
       if (!synced.isEmpty()) {

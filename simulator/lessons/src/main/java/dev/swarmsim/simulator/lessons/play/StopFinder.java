@@ -179,7 +179,7 @@ final class StopFinder implements Observer {
       case Effect.RoleChanged changed when changed.role() == Effect.Role.CANDIDATE ->
           Optional.of(Stop.Event.CANDIDATE);
       case Effect.Send send when send.message() instanceof Message.VoteReply vote ->
-          Optional.of(Stop.Event.VOTE).filter(event -> vote.granted());
+          Optional.of(Stop.Event.VOTE).filter(_ -> vote.granted());
       case Effect.Persist write when !write.entries().isEmpty() -> {
         boolean replaces = write.entries().getFirst().index() <= lastIndexes.getOrDefault(node, 0L);
         yield Optional.of(

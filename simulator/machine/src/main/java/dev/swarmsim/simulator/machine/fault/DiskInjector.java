@@ -67,7 +67,7 @@ public final class DiskInjector {
   /** Returns the ranges in which a bit may flip. */
   private static List<ByteRange> ranges(SimDisk disk, List<String> log, Optional<String> in) {
     var found = new ArrayList<ByteRange>();
-    String newest = log.stream().filter(path -> path.endsWith(".wal")).reduce("", (a, b) -> b);
+    String newest = log.stream().filter(path -> path.endsWith(".wal")).reduce("", (_, b) -> b);
     for (String path : log) {
       int used = used(disk, path);
       ByteRange whole = new ByteRange(path, 0, used);

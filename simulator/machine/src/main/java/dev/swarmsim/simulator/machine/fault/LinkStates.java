@@ -135,7 +135,7 @@ final class LinkStates {
 
   /** Ends all faults on the links among these machines. */
   int healAmong(List<String> names) {
-    return heal(name -> true, none().addBetween(names, names));
+    return heal(_ -> true, none().addBetween(names, names));
   }
 
   /** Ends a fault on one link. */

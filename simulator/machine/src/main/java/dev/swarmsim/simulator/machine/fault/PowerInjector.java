@@ -156,7 +156,7 @@ public final class PowerInjector {
 
   /** Abandons a stop in progress, because the machine has lost power or must start now. */
   void interruptStop(String name) {
-    stops.computeIfPresent(name, (key, stop) -> stop.finished ? stop : null);
+    stops.computeIfPresent(name, (_, stop) -> stop.finished ? stop : null);
   }
 
   /**

@@ -39,7 +39,7 @@ final class Host {
   }
 
   void unlisten(int port, SimServer server) {
-    servers.computeIfPresent(port, (key, open) -> open.server().equals(server) ? null : open);
+    servers.computeIfPresent(port, (_, open) -> open.server().equals(server) ? null : open);
   }
 
   /** Returns the socket that listens on a port; null if there is none. */

@@ -122,7 +122,7 @@ public final class LinkSet {
   /** Returns the links in their natural order. */
   public List<LinkId> toList() {
     var links = new ArrayList<LinkId>();
-    rows.forEach((source, row) -> links.addAll(linksFrom(source)));
+    rows.forEach((source, _) -> links.addAll(linksFrom(source)));
     return links;
   }
 

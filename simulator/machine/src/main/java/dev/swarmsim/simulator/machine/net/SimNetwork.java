@@ -35,8 +35,8 @@ public final class SimNetwork {
   private final Map<String, Host> hosts = new HashMap<>();
   private final Map<String, Map<String, Link>> links = new HashMap<>();
   private final Map<Long, SimConnection> connections = new LinkedHashMap<>();
-  private DeliveryListener deliveries = (timeNanos, from, to, bytes) -> {};
-  private BiConsumer<String, String> newLinks = (from, to) -> {};
+  private DeliveryListener deliveries = (_, _, _, _) -> {};
+  private BiConsumer<String, String> newLinks = (_, _) -> {};
   private final PacketFilters filters = new PacketFilters(this::reportChange, this::portOpened);
   private final List<BooleanSupplier> unappliedCuts = new ArrayList<>();
   private int blockedLinks;
@@ -45,7 +45,7 @@ public final class SimNetwork {
   private long channelIds;
   private LinkDelay usualDelay = Delay.DEFAULT;
   private boolean cutting;
-  private BiPredicate<String, String> handshake = (from, to) -> true;
+  private BiPredicate<String, String> handshake = (_, _) -> true;
 
   /** Creates an empty network. Hosts and links are created on first use. */
   public SimNetwork(EventQueue queue, RandomStreams streams) {
@@ -331,7 +331,7 @@ public final class SimNetwork {
   }
 
   private Map<String, Link> linksFrom(String from) {
-    return links.computeIfAbsent(from, name -> new HashMap<>());
+    return links.computeIfAbsent(from, _ -> new HashMap<>());
   }
 
   Host host(String name) {

@@ -26,8 +26,8 @@ public final class RoleLog {
               ? Optional.of("steps down as leader (term " + changed.term() + ")")
               : changed
                   .leader()
-                  .filter(id -> !leader.isEmpty())
-                  .map(id -> "follows " + leader + " in term " + changed.term());
+                  .filter(_ -> !leader.isEmpty())
+                  .map(_ -> "follows " + leader + " in term " + changed.term());
     };
   }
 

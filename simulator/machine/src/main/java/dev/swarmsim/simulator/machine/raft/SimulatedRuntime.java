@@ -56,7 +56,7 @@ final class SimulatedRuntime implements HostRuntime {
   @Override
   public IntConsumer throttle(long bytesPerSecond) {
     // A job runs within one event, so it has no duration to stretch.
-    return bytes -> {};
+    return _ -> {};
   }
 
   @Override

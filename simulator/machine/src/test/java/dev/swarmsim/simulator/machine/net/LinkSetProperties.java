@@ -56,7 +56,7 @@ class LinkSetProperties {
   }
 
   private static List<String> some(RandomGenerator random) {
-    return NAMES.stream().filter(name -> random.nextInt(3) > 0).toList();
+    return NAMES.stream().filter(_ -> random.nextInt(3) > 0).toList();
   }
 
   private static Set<LinkId> between(List<String> from, List<String> to) {

@@ -162,7 +162,7 @@ final class ServiceManifest {
             object(
                 ApiKind.SERVICE,
                 Tree.of("type", "NodePort", "selector", labels, "ports", published)))
-        .filter(service -> !published.isEmpty());
+        .filter(_ -> !published.isEmpty());
   }
 
   private Tree object(ApiKind kind, Tree body) {

@@ -241,7 +241,7 @@ public final class Twin {
     return Stream.concat(
             faults.missed().stream().map(TwinFaults.Missed::text),
             healingNanos().stream()
-                .map(nanos -> "the healing by \"liveness\" misses Kubernetes: it is not repeated"))
+                .map(_ -> "the healing by \"liveness\" misses Kubernetes: it is not repeated"))
         .distinct()
         .toList();
   }
@@ -315,7 +315,7 @@ public final class Twin {
     if (stage.nowNanos() >= timeNanos) {
       return;
     }
-    stage.cluster().skipUntil(timeNanos, skipped -> {});
+    stage.cluster().skipUntil(timeNanos, _ -> {});
     long pollNanos = 0;
     while (stage.nowNanos() < timeNanos) {
       stage.step();
@@ -353,7 +353,7 @@ public final class Twin {
         .getEndpoint()
         .getPortsList()
         .forEach(port -> faults.publish(port.getPublishedPort()));
-    String owner = owners.computeIfAbsent(ServiceManifest.name(name), free -> name);
+    String owner = owners.computeIfAbsent(ServiceManifest.name(name), _ -> name);
     var manifest = new ServiceManifest(service.spec(), service.ports());
     Optional<Tree> workload = manifest.workload();
     if (!owner.equals(name)) {
@@ -448,7 +448,7 @@ public final class Twin {
   public Optional<ComparisonSummary> summary() {
     long now = stage.nowNanos();
     return Optional.of(new ComparisonSummary(swarm.outages(now), measured.outages(now)))
-        .filter(summary -> missed().isEmpty());
+        .filter(_ -> missed().isEmpty());
   }
 
   WorldStage stage() {

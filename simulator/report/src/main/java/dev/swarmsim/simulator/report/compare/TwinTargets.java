@@ -72,7 +72,7 @@ final class TwinTargets {
       try {
         chosen = with(chosen, piece, name -> !isRandom(piece) || same.contains(name));
       } catch (UnresolvedTargetException notEligible) {
-        chosen = with(chosen, piece, name -> true);
+        chosen = with(chosen, piece, _ -> true);
       }
     }
     return Target.named(chosen);

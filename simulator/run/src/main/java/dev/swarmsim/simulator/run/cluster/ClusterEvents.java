@@ -99,7 +99,7 @@ public final class ClusterEvents {
 
   /** See {@link Observer#commandBegan}. */
   public Consumer<CommandClient.Result> commandBegan(String program, String node, String line) {
-    Consumer<CommandClient.Result> ended = result -> {};
+    Consumer<CommandClient.Result> ended = _ -> {};
     for (Observer observer : all) {
       ended = ended.andThen(observer.commandBegan(program, node, line));
     }

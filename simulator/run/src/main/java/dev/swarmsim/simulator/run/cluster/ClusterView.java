@@ -72,7 +72,7 @@ public interface ClusterView {
     for (String node : names()) {
       for (String unit : runningUnits(node)) {
         nodes
-            .computeIfAbsent(unit.substring(0, unit.lastIndexOf('.')), name -> new ArrayList<>())
+            .computeIfAbsent(unit.substring(0, unit.lastIndexOf('.')), _ -> new ArrayList<>())
             .add(node);
       }
     }

@@ -80,7 +80,7 @@ public interface SimCluster {
 
   /** Returns a new judge of the liveness check. By default the cluster must be writable. */
   default LivenessGoal livenessGoal() {
-    return managers -> Optional.of("no leader has a quorum").filter(problem -> !facts().writable());
+    return _ -> Optional.of("no leader has a quorum").filter(_ -> !facts().writable());
   }
 
   /** Continues with other random draws; 0 selects those of the seed. */
@@ -147,7 +147,7 @@ public interface SimCluster {
    * has existed since then.
    */
   default Predicate<String> trackWorkloads() {
-    return name -> false;
+    return _ -> false;
   }
 
   /** Starts to keep the {@link #listableObjects}. Call it before the first command. */

@@ -47,9 +47,7 @@ public final class ClaimWatch {
   /** Creates a watch that waits from now on, without a deadline, until a condition is true. */
   public static ClaimWatch until(SimCluster cluster, Condition that) {
     return new ClaimWatch(
-        cluster,
-        Claim.eventually(cluster.facts().timeNanos(), Long.MAX_VALUE, that, 0),
-        result -> {});
+        cluster, Claim.eventually(cluster.facts().timeNanos(), Long.MAX_VALUE, that, 0), _ -> {});
   }
 
   private boolean saw(Sample sample) {

@@ -30,7 +30,7 @@ public final class ConditionSubjects implements Observer {
 
   private final Set<Integer> watchedPorts = new HashSet<>();
   private final Set<Integer> answeringPorts = new HashSet<>();
-  private Predicate<String> existed = name -> false;
+  private Predicate<String> existed = _ -> false;
   private SimCluster cluster;
 
   /** Starts to watch the subjects of conditions in one cluster. */

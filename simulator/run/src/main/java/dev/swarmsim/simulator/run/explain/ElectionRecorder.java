@@ -35,7 +35,7 @@ public final class ElectionRecorder {
   }
 
   public void stepped(String group, RaftStep step) {
-    groups.computeIfAbsent(group, name -> new Elections(obstacles, voterNoun)).stepped(step);
+    groups.computeIfAbsent(group, _ -> new Elections(obstacles, voterNoun)).stepped(step);
   }
 
   /** Returns all elections, ordered by start time. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 public interface Reasons {
   /** For software that has nothing to explain but its elections and its quorum. */
   Reasons NONE =
-      (subject, text) -> {
+      (subject, _) -> {
         throw new NoSuchSubjectException(
             "unknown subject \"%s\"; this cluster explains only elections and quorum"
                 .formatted(subject));

@@ -26,7 +26,7 @@ public final class Ledger {
   private final Map<Integer, String> named = new TreeMap<>();
   private final Map<Integer, Condition> conditions = new TreeMap<>();
   private boolean failed;
-  private BiConsumer<CheckResult, Optional<Condition>> failures = (check, condition) -> {};
+  private BiConsumer<CheckResult, Optional<Condition>> failures = (_, _) -> {};
 
   /** Sets the consumer of each check that fails, and of its condition if it has one. */
   public void onFailure(BiConsumer<CheckResult, Optional<Condition>> consumer) {

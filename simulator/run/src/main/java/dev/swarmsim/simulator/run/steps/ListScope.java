@@ -206,7 +206,7 @@ final class ListScope {
     }
     // Events and containers come from pods, or from the services of a swarm.
     String kind = cluster.orchestrator().has(Capability.NAMESPACES) ? "pods" : "services";
-    Query query = query().orElse(new Query(Set.of(kind), Optional.of(namespace), one -> true));
+    Query query = query().orElse(new Query(Set.of(kind), Optional.of(namespace), _ -> true));
     return objects.stream()
         .filter(one -> query.kinds().contains(one.kind()) && isIn(one, query.namespace()))
         .anyMatch(query.selects());
@@ -235,7 +235,7 @@ final class ListScope {
         .or(() ->
             named(name, objects).stream()
                 .findFirst()
-                .map(one ->
+                .map(_ ->
                     "and there have never been such %s; is it the right kind?"
                         .formatted(String.join(" or ", query.kinds()))))
         .or(() -> triedElsewhere(name));
@@ -260,7 +260,7 @@ final class ListScope {
                 .matcher(step.command())
                 .results()
                 .map(found -> found.group(1))
-                .reduce("", (earlier, later) -> later)
+                .reduce("", (_, later) -> later)
             : step.command();
     if (line.contains("$")) {
       return Optional.empty();
@@ -333,7 +333,7 @@ final class ListScope {
         .takeWhile(command -> !command.equals(step.command()))
         .filter(command -> command.contains("set-context"))
         .flatMap(command -> first(NAMESPACE, command).stream())
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   /**

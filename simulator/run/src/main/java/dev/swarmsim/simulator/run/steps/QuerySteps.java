@@ -115,7 +115,7 @@ final class QuerySteps {
     Optional<String> mismatch =
         missing
             .or(() -> forbidden)
-            .or(() -> Optional.of(output).filter(all -> !good && shows.isEmpty()));
+            .or(() -> Optional.of(output).filter(_ -> !good && shows.isEmpty()));
     if (verdict.mayFail() && !good && mismatch.isPresent() && forbidden.isEmpty()) {
       verdict.excused(mismatch.get(), missing.isPresent() || (successes == 0 && !lacks.isEmpty()));
     } else {

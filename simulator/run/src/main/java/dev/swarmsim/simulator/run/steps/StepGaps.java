@@ -42,7 +42,7 @@ final class StepGaps {
             .map(ofImages::get)
             .filter(Objects::nonNull)
             .findFirst()
-            .filter(any -> READS_IMAGE.matcher(command).find());
+            .filter(_ -> READS_IMAGE.matcher(command).find());
     keep(ofImages, names(NAMED, command), ofImage);
     Optional<Gap> gravest =
         Stream.of(
@@ -63,7 +63,7 @@ final class StepGaps {
   }
 
   private static void keep(Map<String, Gap> gaps, Stream<String> names, Optional<Gap> gap) {
-    names.forEach(name -> gaps.compute(name, (same, old) -> gap.orElse(null)));
+    names.forEach(name -> gaps.compute(name, (_, _) -> gap.orElse(null)));
   }
 
   /** The output of inspect is complete, except for the variables of a public image. */
@@ -72,6 +72,6 @@ final class StepGaps {
         INSPECTS.matcher(step.program() + " " + step.command()).find()
             && step.lacks().stream().anyMatch(VARIABLE_OF_IMAGE.asMatchPredicate());
     return Optional.of(new Gap("the real image may set more variables", Gap.Effect.OMITS))
-        .filter(any -> asks);
+        .filter(_ -> asks);
   }
 }

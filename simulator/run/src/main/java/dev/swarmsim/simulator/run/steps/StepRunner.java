@@ -42,7 +42,7 @@ public final class StepRunner {
   private final List<StepVerdict> verdicts = new ArrayList<>();
   private final Map<String, StepVerdict> byId = new HashMap<>();
   private long lastNanos;
-  private Consumer<Injection> injections = injection -> {};
+  private Consumer<Injection> injections = _ -> {};
   private Optional<Consumer<Action.Skip>> skips = Optional.empty();
   private boolean frozen;
   private boolean takesTurns;
@@ -97,7 +97,7 @@ public final class StepRunner {
   }
 
   public void schedule(List<Step> steps) {
-    schedule(steps, (step, problem) -> {});
+    schedule(steps, (_, _) -> {});
   }
 
   /**
@@ -125,7 +125,7 @@ public final class StepRunner {
       Runnable begin = () -> run(step, fault, verdict, random);
       Runnable first =
           step.when()
-              .map(trigger -> watch(step, fault, verdict, begin))
+              .map(_ -> watch(step, fault, verdict, begin))
               .<Runnable>map(watch -> watch::start)
               .orElse(begin);
       if (takesTurns) {
@@ -142,11 +142,7 @@ public final class StepRunner {
     String id = step.id().orElseThrow();
     var verdict =
         new StepVerdict(
-            infrastructure,
-            ledger,
-            step.doing(words().spelled(step.action())),
-            false,
-            problem -> {});
+            infrastructure, ledger, step.doing(words().spelled(step.action())), false, _ -> {});
     run(step, id, verdict, infrastructure.streams().stream("targets", id));
   }
 

@@ -31,7 +31,7 @@ public final class StepSequence {
         List.of(
             new Step(
                 id, world.nowNanos(), step.action(), step.forNanos(), step.line(), step.mayFail())),
-        (failed, problem) -> {
+        (_, problem) -> {
           if (number == started) {
             error = Optional.of(StepVerdict.describe(problem));
           }

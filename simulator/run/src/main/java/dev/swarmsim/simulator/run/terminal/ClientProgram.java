@@ -62,7 +62,7 @@ final class ClientProgram implements CommandConsole {
 
   static CompletableFuture<Integer> start(ProgramCall call) {
     return call.turn()
-        .thenCompose(due -> DockerHosts.connect(call, (on, words) -> act(call, on, words)));
+        .thenCompose(_ -> DockerHosts.connect(call, (on, words) -> act(call, on, words)));
   }
 
   /**
@@ -126,7 +126,7 @@ final class ClientProgram implements CommandConsole {
   private CompletableFuture<Integer> end(CommandClient.Result result) {
     if (gap.isEmpty() || result.exitCode() == ShellLine.INTERRUPTED) {
       login
-          .filter(any -> result.exitCode() == 0)
+          .filter(_ -> result.exitCode() == 0)
           .ifPresent(asked -> ContainerShell.enter(call, machine.name(), asked));
       return CompletableFuture.completedFuture(result.exitCode());
     }
@@ -158,7 +158,7 @@ final class ClientProgram implements CommandConsole {
           stdout.setLength(0);
           stderr.setLength(0);
           gap = Optional.empty();
-          return call.sleep(RETRY_NANOS).thenCompose(due -> attempt(line, retries - 1));
+          return call.sleep(RETRY_NANOS).thenCompose(_ -> attempt(line, retries - 1));
         });
   }
 

@@ -54,7 +54,7 @@ public final class ClusterTerminal implements ShellClient {
   private final Map<String, MachineFiles> disks = new TreeMap<>();
   private final Map<String, Map<String, String>> defined = new TreeMap<>();
   private final List<TerminalLine> running = new ArrayList<>();
-  private Consumer<TerminalLine> onLine = line -> {};
+  private Consumer<TerminalLine> onLine = _ -> {};
   private Optional<TerminalLine> acting = Optional.empty();
   private TerminalRules rules = TerminalRules.NONE;
   private int faults;
@@ -127,7 +127,7 @@ public final class ClusterTerminal implements ShellClient {
 
   @Override
   public void define(String machine, Map<String, String> saved) {
-    Map<String, String> known = defined.computeIfAbsent(machine, name -> new TreeMap<>());
+    Map<String, String> known = defined.computeIfAbsent(machine, _ -> new TreeMap<>());
     saved.forEach((name, value) -> {
       if (!value.equals(known.put(name, value)) && value.length() < ShellState.MAX_BYTES / 16) {
         logins(machine).current().set(name, value);

@@ -54,8 +54,7 @@ record ContainerShell(TerminalMachine outer, Opened opened) implements ShellMach
           .orElseGet(() ->
               new ShellPlace(
                   new ProcessContext(login.machine(), Map.of(), Map.of(), Utilities.ANY_IMAGE),
-                  new ProgramRule(
-                      ProgramRule.Role.USER, name -> false, path -> false, false, false),
+                  new ProgramRule(ProgramRule.Role.USER, _ -> false, _ -> false, false, false),
                   false));
     }
   }
@@ -101,9 +100,9 @@ record ContainerShell(TerminalMachine outer, Opened opened) implements ShellMach
     String name = words.getFirst();
     if (opened.entered().isEmpty()) {
       return Optional.<MachineProgram>of(this::runInEtcd)
-          .filter(any -> name.matches("etcd(ctl|utl)?"));
+          .filter(_ -> name.matches("etcd(ctl|utl)?"));
     }
-    return Optional.<MachineProgram>of(SystemPrograms::edit).filter(any -> name.equals("vi"));
+    return Optional.<MachineProgram>of(SystemPrograms::edit).filter(_ -> name.equals("vi"));
   }
 
   private CompletableFuture<Integer> runInEtcd(ProgramCall call) {
@@ -127,7 +126,7 @@ record ContainerShell(TerminalMachine outer, Opened opened) implements ShellMach
   @Override
   public Optional<MachineProgram> afterLogOut(int code) {
     return Optional.<MachineProgram>of(call -> end(call, code))
-        .filter(any -> opened.login().isMain());
+        .filter(_ -> opened.login().isMain());
   }
 
   private CompletableFuture<Integer> end(ProgramCall call, int code) {
@@ -135,9 +134,9 @@ record ContainerShell(TerminalMachine outer, Opened opened) implements ShellMach
     opened.entered().ifPresent(container -> container.exitMain(code));
     List<String> cleanup = opened.login().cleanup();
     return call.sleep(EXIT_NANOS)
-        .thenCompose(ended ->
+        .thenCompose(_ ->
             cleanup.isEmpty() ? CompletableFuture.completedFuture(0) : onMachine(call, cleanup))
-        .thenApply(removed -> code);
+        .thenApply(_ -> code);
   }
 
   @Override
@@ -165,7 +164,7 @@ record ContainerShell(TerminalMachine outer, Opened opened) implements ShellMach
     }
     return Optional.of(
             "in the container of etcd, only etcdctl, etcdutl and variables are simulated")
-        .filter(any ->
+        .filter(_ ->
             opened.entered().isEmpty()
                 && !words
                     .getFirst()

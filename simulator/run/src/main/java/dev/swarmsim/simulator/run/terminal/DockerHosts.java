@@ -80,7 +80,7 @@ final class DockerHosts {
       return fail(call, ssh ? NO_SSH.formatted(host, unknown) : noHost);
     } else if (remote.isEmpty() || !local.reaches(remote.get())) {
       String error = ssh ? NO_SSH.formatted(host, RemotePrograms.timedOut(host)) : refused;
-      return call.sleep(RemotePrograms.CONNECT_TIMEOUT_NANOS).thenCompose(due -> fail(call, error));
+      return call.sleep(RemotePrograms.CONNECT_TIMEOUT_NANOS).thenCompose(_ -> fail(call, error));
     } else if (!port.equals(usualPort) || !responds(remote.get())) {
       return fail(call, refused);
     } else if (!ssh && local.terminal().isFirstUseOfTcp()) {

@@ -56,7 +56,7 @@ final class FaultPrograms {
     try {
       String yaml =
           TypedStep.yaml(line, machine.cluster().infrastructure().names(), machine.name());
-      return call.turn().thenApply(due -> inject(call, yaml));
+      return call.turn().thenApply(_ -> inject(call, yaml));
     } catch (IllegalArgumentException malformed) {
       call.printError("error: " + malformed.getMessage() + "\n");
       return CompletableFuture.completedFuture(1);

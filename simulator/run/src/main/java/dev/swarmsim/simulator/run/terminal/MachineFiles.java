@@ -89,7 +89,7 @@ final class MachineFiles implements FileStore {
                       "/var/backups",
                       "/var/tmp",
                       VOLUMES))
-              .collect(Collectors.toMap(path -> path + "/", path -> "")));
+              .collect(Collectors.toMap(path -> path + "/", _ -> "")));
 
   /** The disk quota that the machines of a terminal share. */
   static final class Quota {
@@ -253,7 +253,7 @@ final class MachineFiles implements FileStore {
           path + ": No space left on device (swarmsim keeps 32 MiB of files for all machines)");
     }
     quota.usedBytes += more;
-    sizes.compute(path, (same, old) -> bytes == 0 ? null : bytes);
+    sizes.compute(path, (_, _) -> bytes == 0 ? null : bytes);
   }
 
   @Override
@@ -338,7 +338,7 @@ final class MachineFiles implements FileStore {
   @Override
   public SortedMap<String, String> snapshot(String root) {
     SortedMap<String, String> entries = moving(root);
-    entries.replaceAll((path, content) -> exported(content));
+    entries.replaceAll((_, content) -> exported(content));
     return entries;
   }
 

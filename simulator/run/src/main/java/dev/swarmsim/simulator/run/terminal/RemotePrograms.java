@@ -96,7 +96,7 @@ final class RemotePrograms {
     TerminalMachine remote = found.get();
     if (!local.reaches(remote)) {
       return call.sleep(CONNECT_TIMEOUT_NANOS)
-          .thenApply(over -> {
+          .thenApply(_ -> {
             call.printError(timedOut(host) + "\n");
             return SSH_FAILED;
           });

@@ -81,7 +81,7 @@ final class Systemctl {
             .toList();
     ToolOptions.require(
         !units.equals(List.of("docker.socket")) || verb.equals("stop"), "docker.socket alone");
-    CompletableFuture<Integer> status = call.turn().thenApply(due -> 0);
+    CompletableFuture<Integer> status = call.turn().thenApply(_ -> 0);
     for (String name : units.equals(List.of("docker.socket")) ? List.<String>of() : names) {
       status =
           status.thenCompose(before -> run(verb, name).thenApply(code -> Math.max(before, code)));
@@ -169,7 +169,7 @@ final class Systemctl {
   /** Like systemd, returns only when the daemon has had the time to read its state. */
   private CompletableFuture<Integer> start(String program) {
     int code = inject("restart", program);
-    return call.sleep(START_NANOS).thenApply(started -> code);
+    return call.sleep(START_NANOS).thenApply(_ -> code);
   }
 
   /**

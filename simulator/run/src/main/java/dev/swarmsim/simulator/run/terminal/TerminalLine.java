@@ -34,7 +34,7 @@ public final class TerminalLine {
 
     /** Called when a client starts. The returned callback runs when the client has ended. */
     default Consumer<CommandClient.Result> commandBegan(String node, String line) {
-      return result -> {};
+      return _ -> {};
     }
 
     /** Called after a fault, whether or not it had an effect. */
@@ -67,7 +67,7 @@ public final class TerminalLine {
   private final CompletableFuture<CommandClient.Result> result = new CompletableFuture<>();
   private Optional<ShellLine> shell = Optional.empty();
   private Optional<Edit> edit = Optional.empty();
-  private BiConsumer<String, String> onRead = (path, content) -> {};
+  private BiConsumer<String, String> onRead = (_, _) -> {};
   private Optional<String> id = Optional.empty();
   private int characters;
   private boolean cut;

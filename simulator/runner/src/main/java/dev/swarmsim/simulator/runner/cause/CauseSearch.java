@@ -124,7 +124,7 @@ public final class CauseSearch {
       var reroll = new Reroll(timeNanos, salt);
       tasks.add(() -> reseeded.run(reroll));
     }
-    List<Optional<Failure>> ends = workers.until(tasks, end -> false);
+    List<Optional<Failure>> ends = workers.until(tasks, _ -> false);
     List<Failure> failures = ends.stream().flatMap(Optional::stream).toList();
     int same =
         (int)

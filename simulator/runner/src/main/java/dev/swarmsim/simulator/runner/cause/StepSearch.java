@@ -220,7 +220,7 @@ final class StepSearch {
 
   private Reruns.Rerun without(List<Step> removed) {
     return known.computeIfAbsent(
-        Set.copyOf(removed), key -> reruns.run(lacking(plus(removed, laterFaults)), pastFailure()));
+        Set.copyOf(removed), _ -> reruns.run(lacking(plus(removed, laterFaults)), pastFailure()));
   }
 
   private RunOptions pastFailure() {

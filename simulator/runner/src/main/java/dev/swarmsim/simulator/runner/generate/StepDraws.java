@@ -23,7 +23,7 @@ public final class StepDraws {
    * run with a few (Groce et al., "Swarm Testing", 2012).
    */
   public static List<SwarmPlan.Kind> enabled(List<SwarmPlan.Kind> kinds, RandomGenerator random) {
-    List<SwarmPlan.Kind> enabled = kinds.stream().filter(kind -> random.nextBoolean()).toList();
+    List<SwarmPlan.Kind> enabled = kinds.stream().filter(_ -> random.nextBoolean()).toList();
     return enabled.isEmpty() ? kinds : enabled;
   }
 

@@ -147,7 +147,7 @@ final class CandidateTester {
 
   /** Tries all candidates for the symptom until the time limit, and keeps none. */
   List<Optional<Reproduction>> all(List<ScenarioSpec> candidates) {
-    return tried(candidates, this::tried, reproduction -> false);
+    return tried(candidates, this::tried, _ -> false);
   }
 
   /** Makes a tested scenario the best. */

@@ -21,7 +21,7 @@ final class RegressionScenario {
   static ScenarioSpec of(CandidateTester.Reproduction shown) {
     Failure failure = shown.ran().failure().orElseThrow();
     Optional<String> check =
-        named(failure.check(), shown.scenario()).filter(name -> shown.ran().alone());
+        named(failure.check(), shown.scenario()).filter(_ -> shown.ran().alone());
     Optional<String> why =
         shown
             .ran()

@@ -30,7 +30,7 @@ public final class Marks implements Observer {
   private final Map<String, Long> lastIndex = new HashMap<>();
   private boolean formed;
   private Optional<String> latestCandidate = Optional.empty();
-  private Consumer<String> listener = mark -> {};
+  private Consumer<String> listener = _ -> {};
 
   /** Returns the count of each mark that has been reached. */
   public SortedMap<String, Long> counts() {

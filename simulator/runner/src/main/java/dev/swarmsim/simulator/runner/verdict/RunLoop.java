@@ -133,7 +133,7 @@ final class RunLoop {
     var _ =
         bootstrap
             .formed()
-            .whenComplete((done, failure) -> {
+            .whenComplete((_, failure) -> {
               formed.run();
               if (failure != null && failure.getCause() instanceof Bootstrap.Failed unformed) {
                 giveUp(
@@ -158,7 +158,7 @@ final class RunLoop {
 
   /** Schedules a further step, whose command uses a client of its own. */
   void add(Step step, CommandClient client) {
-    added.add(runner(new StepContext(stage.cluster(), stage.explainer(), program -> client)));
+    added.add(runner(new StepContext(stage.cluster(), stage.explainer(), _ -> client)));
     added.getLast().schedule(List.of(step));
   }
 

@@ -97,7 +97,7 @@ public record RunVerdict(
       titles.add(ExerciseVerdict.NOT_BY_WAITING);
       scenario.goals().forEach(goal -> titles.add(ExerciseVerdict.title(goal)));
     }
-    scenario.liveness().ifPresent(plan -> titles.add(ExpectedVerdict.LIVENESS));
+    scenario.liveness().ifPresent(_ -> titles.add(ExpectedVerdict.LIVENESS));
     HistoryWatch.expected(scenario).map(HistoryWatch::title).ifPresent(titles::add);
     for (Step step : scenario.steps()) {
       if (StepVerdict.expectsOutput(step)
@@ -166,7 +166,7 @@ public record RunVerdict(
         && entries.stream().allMatch(entry -> entry.check().outcome() == Outcome.HELD)) {
       parts.add("no check failed, but the scenario expects one to (verdict:)");
     }
-    if (parts.isEmpty() || count(Kind.EXPECTATION, any -> true) > 0) {
+    if (parts.isEmpty() || count(Kind.EXPECTATION, _ -> true) > 0) {
       parts.add(expectations());
     }
     if (count(Kind.STEP, Entry::failed) > 0) {
@@ -185,7 +185,7 @@ public record RunVerdict(
   }
 
   private String expectations() {
-    long all = count(Kind.EXPECTATION, any -> true);
+    long all = count(Kind.EXPECTATION, _ -> true);
     if (all == 0) {
       return "it has no expectations";
     }

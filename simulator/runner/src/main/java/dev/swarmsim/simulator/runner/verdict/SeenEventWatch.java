@@ -71,7 +71,7 @@ final class SeenEventWatch {
   }
 
   private List<Series> seriesOf(String workload, String reason, boolean warning) {
-    return series.computeIfAbsent(workload + " " + reason + warning, key -> new ArrayList<>());
+    return series.computeIfAbsent(workload + " " + reason + warning, _ -> new ArrayList<>());
   }
 
   private void add(WorkloadEvent event) {

@@ -149,7 +149,7 @@ class FailureExplainerTest {
   void searchThatExceedsItsBudgetSaysSoAndKeepsTheReason() {
     String[] listings =
         IntStream.rangeClosed(0, Reruns.MAX_RUNS)
-            .mapToObj(i -> "{at: 1s, on: m1, docker: ps}")
+            .mapToObj(_ -> "{at: 1s, on: m1, docker: ps}")
             .toArray(String[]::new);
 
     FailureExplanation explanation =

@@ -201,7 +201,7 @@ class HiddenCausesTest {
               (from, stopped) -> FailureExplainer.keptSteps(from, RunOptions.DEFAULT, stopped),
               ScenarioRunner.reader(),
               new OrderedExecutor(thread, 1, ShrinkDeadline.after(() -> 0, 1, () -> false)),
-              progress -> {})
+              _ -> {})
           .shrink(scenario)
           .orElseThrow()
           .scenario();

@@ -74,7 +74,7 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
             (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
             ScenarioRunner.reader(),
             new OrderedExecutor(pool, JOBS, limit),
-            progress -> {})
+            _ -> {})
         .shrink(failing)
         .orElseThrow();
   }

@@ -77,7 +77,7 @@ class PlantedKubeBugTest {
             "all nodes get one range",
             "unique-addresses",
             "controller.NodeSetup",
-            "key -> freeRange()",
+            "_ -> freeRange()",
             "key -> \"10.244.0.0/24\""),
         bug(
             "a host port is compared with a container's port",

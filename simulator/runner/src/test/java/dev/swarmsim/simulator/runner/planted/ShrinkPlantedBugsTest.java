@@ -98,7 +98,7 @@ class ShrinkPlantedBugsTest {
             (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
             ScenarioRunner.reader(),
             workers,
-            progress -> {})
+            _ -> {})
         .shrink(scenario)
         .orElseThrow();
   }

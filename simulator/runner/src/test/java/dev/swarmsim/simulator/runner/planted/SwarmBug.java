@@ -69,7 +69,7 @@ class SwarmBug {
 
     @Override
     public void submit(String name, Consumer<Transaction> body) {
-      submit(name, body, outcome -> {});
+      submit(name, body, _ -> {});
     }
 
     @Override

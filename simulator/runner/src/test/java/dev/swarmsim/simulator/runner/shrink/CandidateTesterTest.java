@@ -52,7 +52,7 @@ class CandidateTesterTest {
 
   @Test
   void unwritableCandidateIsNeverTried() {
-    var trial = new FakeTrial(scenario -> true);
+    var trial = new FakeTrial(_ -> true);
     CandidateTester bench = SmallScenarios.bench(original, trial);
     ScenarioSpec healsNothing = original.but().steps(List.of(original.steps().get(2))).build();
 
@@ -74,7 +74,7 @@ class CandidateTesterTest {
             true,
             "x",
             99);
-    CandidateTester bench = SmallScenarios.bench(original, new FakeTrial(scenario -> true));
+    CandidateTester bench = SmallScenarios.bench(original, new FakeTrial(_ -> true));
 
     Symptom symptom = Symptom.of(bench.reproduction().ran());
 
@@ -86,8 +86,8 @@ class CandidateTesterTest {
   void noCandidateStartsAfterTheTimeout() {
     var now = new AtomicInteger();
     var limit = ShrinkDeadline.after(now::get, 10, () -> false);
-    Trial.Result ran = new FakeTrial(scenario -> true).run(original);
-    var trial = new FakeTrial(scenario -> now.addAndGet(6) < 0);
+    Trial.Result ran = new FakeTrial(_ -> true).run(original);
+    var trial = new FakeTrial(_ -> now.addAndGet(6) < 0);
     var bench =
         new CandidateTester(
             trial,
@@ -95,7 +95,7 @@ class CandidateTesterTest {
             new OrderedExecutor(new DirectExecutor(), 1, limit),
             new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran),
-            (before, after) -> {});
+            (_, _) -> {});
     List<ScenarioSpec> candidates =
         List.of(
             ScenarioEdits.without(original, original.steps().get(0)),

@@ -31,7 +31,7 @@ class DeltaDebuggingTest {
 
   @Test
   void irrelevantItemsAreRemovedImmediately() {
-    assertEquals(List.of(), minimal(HUNDRED, items -> true));
+    assertEquals(List.of(), minimal(HUNDRED, _ -> true));
     assertEquals(1, asked.size());
   }
 
@@ -72,6 +72,6 @@ class DeltaDebuggingTest {
 
   @Test
   void listIsUnchangedWhenTheSearchIsStopped() {
-    assertEquals(HUNDRED, DeltaDebugging.minimal(HUNDRED, candidates -> OptionalInt.empty()));
+    assertEquals(HUNDRED, DeltaDebugging.minimal(HUNDRED, _ -> OptionalInt.empty()));
   }
 }

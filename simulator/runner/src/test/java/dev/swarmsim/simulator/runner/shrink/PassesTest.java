@@ -147,7 +147,7 @@ class PassesTest {
             "  - {at: 40s, restart: all}",
             "expect:",
             "  at: [{time: 5s, that: leader exists}, {time: 2m, that: leader exists}]");
-    var trial = new FakeTrial(s -> true);
+    var trial = new FakeTrial(_ -> true);
     Trial.Result ran = trial.run(ScenarioEdits.without(original, original.steps().get(2)));
     var bench =
         new CandidateTester(
@@ -156,7 +156,7 @@ class PassesTest {
             DirectExecutor.workers(),
             new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran),
-            (before, after) -> {});
+            (_, _) -> {});
 
     new CutTheEnd().improve(bench);
 
@@ -242,7 +242,7 @@ class PassesTest {
             "  at: [{time: 5s, that: leader exists}]");
 
     assertTrue(
-        text(new FewerExpectations(), original, s -> true)
+        text(new FewerExpectations(), original, _ -> true)
             .endsWith("expect:\n  always: [log-matching]\n"));
   }
 
@@ -287,7 +287,7 @@ class PassesTest {
             DirectExecutor.workers(),
             new CandidateTester.Reproduction(original, ran),
             Symptom.of(ran),
-            (before, after) -> {});
+            (_, _) -> {});
 
     new OtherSeeds(100).improve(bench);
 

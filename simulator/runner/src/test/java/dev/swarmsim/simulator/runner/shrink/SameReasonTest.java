@@ -79,7 +79,7 @@ class SameReasonTest {
         workers,
         new CandidateTester.Reproduction(scenario, ran),
         Symptom.of(ran),
-        (before, after) -> {});
+        (_, _) -> {});
   }
 
   private static ScenarioSpec scenario(int managers, String expect, String step) {

@@ -33,7 +33,7 @@ class ShrinkerTest {
     return new Shrinker(
             trial,
             List::of,
-            (from, stopped) -> KeptSteps.anyFault(from),
+            (from, _) -> KeptSteps.anyFault(from),
             ScenarioRunner.reader(),
             workers,
             reports::add)
@@ -92,7 +92,7 @@ class ShrinkerTest {
 
   @Test
   void passingScenarioIsNotShrunk() {
-    assertTrue(shrink(new FakeTrial(scenario -> false), DirectExecutor.workers()).isEmpty());
+    assertTrue(shrink(new FakeTrial(_ -> false), DirectExecutor.workers()).isEmpty());
   }
 
   @Test
@@ -131,7 +131,7 @@ class ShrinkerTest {
   void flakyFailureIsReportedAsUnsteady() {
     var runs = new AtomicLong();
     Trial moody =
-        scenario ->
+        _ ->
             new Trial.Result(
                 Optional.of(Failure.of("always log-matching", 1, "")),
                 true,
@@ -144,7 +144,7 @@ class ShrinkerTest {
   @Test
   void failureThatIsNoNamedCheckIsExpectedByItsSignature() {
     Trial trial =
-        scenario ->
+        _ ->
             new Trial.Result(
                 Optional.of(Failure.of("at 1m30s: leader exists", 90, "leader is m3")),
                 true,

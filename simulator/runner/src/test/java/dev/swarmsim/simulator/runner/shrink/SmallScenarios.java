@@ -40,6 +40,6 @@ final class SmallScenarios {
         DirectExecutor.workers(),
         new CandidateTester.Reproduction(scenario, ran),
         Symptom.of(ran),
-        (before, after) -> {});
+        (_, _) -> {});
   }
 }

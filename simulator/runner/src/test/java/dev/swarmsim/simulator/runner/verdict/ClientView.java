@@ -107,7 +107,7 @@ record ClientView(WorldStage stage, boolean swarm) {
   /** A proxy that draws one of four pods misses one 80 times with a chance of 1e-10. */
   private boolean serves(String node, int port) {
     return IntStream.range(0, 80)
-        .allMatch(i -> stage.cluster().containers().request(node, "tcp", port).served());
+        .allMatch(_ -> stage.cluster().containers().request(node, "tcp", port).served());
   }
 
   private long ready(String name, String image) {

@@ -183,7 +183,7 @@ class FactsAgreeWithClientsTest {
                     Optional.of("f" + actions.size()),
                     stage.nowNanos(),
                     drawn.action(),
-                    drawn.forNanos().filter(nanos -> ends),
+                    drawn.forNanos().filter(_ -> ends),
                     0));
       }
       title = "seed %d, %d managers, %s".formatted(seed, stage.names().size() - 2, actions);

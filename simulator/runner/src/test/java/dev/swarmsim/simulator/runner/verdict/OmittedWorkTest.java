@@ -168,7 +168,7 @@ class OmittedWorkTest {
     String line = start.line().replace("SCRIPT", "echo a | tee /data/a /tmp/a");
 
     assertEquals(
-        start.claims().stream().map(claim -> CheckResult.Outcome.HELD).toList(),
+        start.claims().stream().map(_ -> CheckResult.Outcome.HELD).toList(),
         outcomes(start.orchestrator(), line, start.claims()));
   }
 

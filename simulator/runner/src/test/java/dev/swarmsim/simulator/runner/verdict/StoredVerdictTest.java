@@ -39,7 +39,7 @@ class StoredVerdictTest {
   @Test
   void newFailureHasTheSignatureOfAStoredOne() throws Exception {
     var runs = new ArrayList<RunRecord>();
-    ResultLog.read(stored("results.jsonl"), (run, build) -> runs.add(run.result()));
+    ResultLog.read(stored("results.jsonl"), (run, _) -> runs.add(run.result()));
 
     Failure failure =
         runSteps("{at: 2s, on: m1, docker: node ls, shows: Unreachable}").failure().orElseThrow();

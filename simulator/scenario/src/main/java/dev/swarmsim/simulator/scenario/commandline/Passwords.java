@@ -54,7 +54,7 @@ public final class Passwords {
   private static Optional<String> hideSecretData(List<String> before, String word) {
     String previous = word(before, 1);
     if (previous.equals("<<<")) {
-      return Optional.of(HIDDEN).filter(hidden -> SecretRules.SECRET_MANIFEST.matcher(word).find());
+      return Optional.of(HIDDEN).filter(_ -> SecretRules.SECRET_MANIFEST.matcher(word).find());
     }
     List<String> start = before.subList(0, Math.min(before.size(), MAX_LEADING_WORDS));
     String plain = unquoted(word);

@@ -196,7 +196,7 @@ final class FaultReader {
                 : scalars.text(
                     item, name, TASK, "a service, as in web, or a slot of one, as in web.1");
         task.ifPresent(tasks::add);
-        task.filter(text -> !step.has("may-fail"))
+        task.filter(_ -> !step.has("may-fail"))
             .ifPresent(text -> services.put(item, text.replaceFirst("\\..*", "")));
       }
       return tasks.isEmpty() ? Optional.empty() : Optional.of(tasks);

@@ -141,7 +141,7 @@ final class RandomCatalogue {
     return cluster
         .orchestrator()
         .firewallForm()
-        .filter(form -> word.equals("firewall"))
+        .filter(_ -> word.equals("firewall"))
         .orElse(FAULTS.get(word))
         .replace("$PLANE", choice(planes))
         .replace("cp1", planes.getFirst())

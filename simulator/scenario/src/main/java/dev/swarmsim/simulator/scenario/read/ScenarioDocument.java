@@ -81,8 +81,7 @@ public final class ScenarioDocument {
     scenario = reader.scenario(swarmPart(section, format), Optional.empty(), problems);
     // After an error the cluster may be a placeholder, against which every node name would be
     // wrong.
-    Optional<ClusterLayout> cluster =
-        Optional.of(scenario.cluster()).filter(plan -> problems.none());
+    Optional<ClusterLayout> cluster = Optional.of(scenario.cluster()).filter(_ -> problems.none());
     actions =
         new StepActionReader(new TargetReader(cluster, problems), reader.dialects(), problems);
     top = new DocumentValue(section.node(), "the " + format, actions, problems);
@@ -115,7 +114,7 @@ public final class ScenarioDocument {
 
   /** Returns the cluster's orchestrator; empty after an error, when it may be another one. */
   public Optional<OrchestratorProfile> orchestrator() {
-    return Optional.of(scenario.orchestrator()).filter(known -> problems.none());
+    return Optional.of(scenario.orchestrator()).filter(_ -> problems.none());
   }
 
   /** Returns the top-level mapping. */

@@ -295,7 +295,7 @@ public final class ScenarioReader {
             .clocks(new ClockReader(problems).model(top.get("clocks")))
             .containers(new BehaviourReader(problems).containers(top))
             // A student's commands must not read the files of the teacher who runs them.
-            .files(files(top, directory.filter(beside -> !top.has(ExerciseReader.KEY)), problems))
+            .files(files(top, directory.filter(_ -> !top.has(ExerciseReader.KEY)), problems))
             .workload(workload)
             .steps(steps)
             .swarm(swarm)

@@ -116,7 +116,7 @@ final class StepActionReader {
     var action = new Action.Command(client, node, line.get(), shows, lacks, refused, exit, as);
     checkCommand(value, action);
 
-    return on.map(target -> action);
+    return on.map(_ -> action);
   }
 
   /** Records the name under which a step saves its output, even if the step is invalid. */

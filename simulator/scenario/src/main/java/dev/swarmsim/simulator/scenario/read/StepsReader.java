@@ -102,7 +102,7 @@ final class StepsReader {
   private void step(Section step, Optional<Long> at, Optional<Trigger> when) {
     Optional<String> id = step.get("id").flatMap(this::id);
     id.ifPresent(name -> times.put(name, at));
-    id.filter(name -> step.has("when")).ifPresent(waiting::add);
+    id.filter(_ -> step.has("when")).ifPresent(waiting::add);
     Optional<Long> lasts = step.get("for").flatMap(n -> scalars.positiveDuration(n, "for"));
     Optional<ScenarioCatalogue.ActionEntry> entry = actionName(step).map(known::get);
     if (entry.isEmpty()) {

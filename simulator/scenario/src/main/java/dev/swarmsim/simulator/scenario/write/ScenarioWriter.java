@@ -92,7 +92,7 @@ public final class ScenarioWriter {
     scenario
         .servedNanos()
         .ifPresent(nanos -> line("served", VirtualClock.EPOCH.plusNanos(nanos).toString()));
-    scenario.replay().ifPresent(plan -> line("replay", "true"));
+    scenario.replay().ifPresent(_ -> line("replay", "true"));
     boolean standardEnd = scenario.endsNanos() == scenario.standardEndNanos();
     boolean ownEnd =
         (!standardEnd || ScenarioEnd.isFixed(scenario)) && scenario.exercise().isEmpty();
@@ -134,7 +134,7 @@ public final class ScenarioWriter {
     scenario
         .cluster()
         .imported()
-        .filter(swarm -> clusterPath.isEmpty())
+        .filter(_ -> clusterPath.isEmpty())
         .ifPresent(swarm ->
             line(EmbeddedSwarm.KEY, YamlScalars.literal(EmbeddedSwarm.pack(swarm.text()), 2)));
     return text.toString();

@@ -146,7 +146,7 @@ final class StepKeys {
     for (ActionEntry action : ScenarioCatalogue.actions()) {
       List<KeyRow> own =
           FaultCatalogue.named(action.name())
-              .filter(fault -> !action.isCommand())
+              .filter(_ -> !action.isCommand())
               .map(StepKeys::keys)
               .orElseGet(() -> keys(action));
       steps.add(

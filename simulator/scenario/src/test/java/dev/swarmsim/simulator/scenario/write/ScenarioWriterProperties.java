@@ -17,7 +17,7 @@ import net.jqwik.api.Tag;
 final class ScenarioWriterProperties {
   private static final ScenarioReader READER =
       ScenarioReader.of(
-          new Dialect(CheckNames.SOME, command -> Optional.empty()),
+          new Dialect(CheckNames.SOME, _ -> Optional.empty()),
           OrchestratorProfile.SWARM,
           OrchestratorProfile.KUBERNETES);
 

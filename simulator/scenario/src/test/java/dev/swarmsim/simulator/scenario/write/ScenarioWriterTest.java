@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestFactory;
 final class ScenarioWriterTest {
   private static final ScenarioReader READER =
       ScenarioReader.of(
-          new Dialect(CheckNames.SOME, command -> Optional.empty()),
+          new Dialect(CheckNames.SOME, _ -> Optional.empty()),
           OrchestratorProfile.SWARM,
           OrchestratorProfile.KUBERNETES);
 

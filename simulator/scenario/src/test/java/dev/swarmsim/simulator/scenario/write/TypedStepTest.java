@@ -93,7 +93,7 @@ class TypedStepTest {
   void stepIsWrittenAsItIsTyped(String typed) throws ScenarioException {
     var reader =
         ScenarioReader.of(
-            new Dialect(List.of(), line -> Optional.empty()),
+            new Dialect(List.of(), _ -> Optional.empty()),
             OrchestratorProfile.SWARM,
             OrchestratorProfile.KUBERNETES);
     ClusterLayout cluster =

@@ -64,7 +64,7 @@ public final class ControlHistory implements SwarmObserver, SimulatedClients.Api
   }
 
   private void add(ControlCall call, ObjectWrite write) {
-    int client = clients.computeIfAbsent(call.node(), node -> clients.size() + 1);
+    int client = clients.computeIfAbsent(call.node(), _ -> clients.size() + 1);
     String key = key(call, write);
     if (call.reply().isPresent()) {
       operations.add(

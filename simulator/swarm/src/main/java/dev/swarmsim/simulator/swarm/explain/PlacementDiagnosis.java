@@ -88,7 +88,7 @@ final class PlacementDiagnosis {
       Node node = store.get(ObjectKind.NODE, verdict.nodeId()).orElseThrow();
       List<String> filters = verdict.refusals().stream().map(NodeVerdict.Refusal::filter).toList();
       for (String filter : filters.contains(CONSTRAINTS) ? List.of(CONSTRAINTS) : filters) {
-        nodes.computeIfAbsent(filter, name -> new ArrayList<>()).add(node);
+        nodes.computeIfAbsent(filter, _ -> new ArrayList<>()).add(node);
       }
     }
     nodes.values().removeIf(List::isEmpty);

@@ -82,7 +82,7 @@ final class PolicyDiagnosis {
     var affected = new LinkedHashMap<Conclusion, List<String>>();
     newest.forEach((name, id) -> {
       for (UnitCause cause : store.get(ObjectKind.TASK, id).map(this::ofTask).orElse(List.of())) {
-        affected.computeIfAbsent(cause.conclusion(), key -> new ArrayList<>()).add(name);
+        affected.computeIfAbsent(cause.conclusion(), _ -> new ArrayList<>()).add(name);
       }
     });
     return affected.entrySet().stream()
@@ -212,7 +212,7 @@ final class PolicyDiagnosis {
     TaskState state = task.getStatus().getState();
     return waiting.computeIfAbsent(
         new WaitingGroup(service.getId(), task.getSpecVersion(), task.getNodeId(), state),
-        group ->
+        _ ->
             state == TaskState.NEW
                 ? AllocationDiagnosis.of(store, AllocationExplanation.of(store, task))
                 : PlacementDiagnosis.ofPending(store, service, task, nowNanos));

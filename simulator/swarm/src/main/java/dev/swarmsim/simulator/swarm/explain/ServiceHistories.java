@@ -44,7 +44,7 @@ final class ServiceHistories {
     Service service = event.object();
     List<HistoryEvent> events =
         byName.computeIfAbsent(
-            service.getSpec().getAnnotations().getName(), name -> new ArrayList<>());
+            service.getSpec().getAnnotations().getName(), _ -> new ArrayList<>());
     long now = commit.timeNanos();
     if (event.after().isEmpty()) {
       events.add(new HistoryEvent(now, "removed", ""));

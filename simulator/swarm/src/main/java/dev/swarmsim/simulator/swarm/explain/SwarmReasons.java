@@ -43,8 +43,7 @@ public final class SwarmReasons implements Reasons, SwarmObserver {
   private final UpdateHistories updates = new UpdateHistories();
   private Optional<StoreCommit> latest = Optional.empty();
 
-  private BiFunction<String, String, Optional<String>> obstacles =
-      (candidate, voter) -> Optional.empty();
+  private BiFunction<String, String, Optional<String>> obstacles = (_, _) -> Optional.empty();
 
   private Optional<Troubles> troubles = Optional.empty();
 
@@ -132,7 +131,7 @@ public final class SwarmReasons implements Reasons, SwarmObserver {
         new PolicyDiagnosis(
             commit,
             updates,
-            troubles.map(Troubles::ofTasks).orElse(task -> Optional.empty()),
+            troubles.map(Troubles::ofTasks).orElse(_ -> Optional.empty()),
             troubles.map(Troubles::silentNodes).orElse(Set.of())));
   }
 
@@ -203,7 +202,7 @@ public final class SwarmReasons implements Reasons, SwarmObserver {
       if (one.runs() || one.task().hasJobIteration()) {
         one.describeAssumption().ifPresent(lines::add);
         one.healthAssumption()
-            .filter(needed -> one.container().orElseThrow().health() == Container.Health.HEALTHY)
+            .filter(_ -> one.container().orElseThrow().health() == Container.Health.HEALTHY)
             .map("the health check passes; it needs %s, which is not simulated"::formatted)
             .ifPresent(lines::add);
       }

@@ -44,7 +44,7 @@ final class TaskHistories {
       StoreCommit commit, StoreEvent<Task> event, TaskReasons causes, Placements placements) {
     long timeNanos = commit.timeNanos();
     Task task = event.object();
-    Open history = byId.computeIfAbsent(task.getId(), id -> new Open());
+    Open history = byId.computeIfAbsent(task.getId(), _ -> new Open());
     history.name = causes.name(task);
     history.service = task.getServiceAnnotations().getName();
     if (event.after().isEmpty()) {

@@ -68,8 +68,8 @@ public final class TaskObstacles {
               && task.getStatus().getStateValue() <= TaskState.RUNNING_VALUE;
       if (active && (isUnplaced(task) || lost.contains(task.getNodeId()))) {
         toPlace(store, task)
-            .ifPresent(next ->
-                groups.computeIfAbsent(groupOf(next), first -> new ArrayList<>()).add(next));
+            .ifPresent(
+                next -> groups.computeIfAbsent(groupOf(next), _ -> new ArrayList<>()).add(next));
       }
     }
     return groups.values();

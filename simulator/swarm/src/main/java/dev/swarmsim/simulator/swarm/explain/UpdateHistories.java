@@ -45,7 +45,7 @@ final class UpdateHistories {
       return;
     }
     List<ObservedUpdate> updates =
-        byService.computeIfAbsent(service.getId(), id -> new ArrayList<>());
+        byService.computeIfAbsent(service.getId(), _ -> new ArrayList<>());
     if (!updates.isEmpty()) {
       updates.getLast().ended(status);
     }

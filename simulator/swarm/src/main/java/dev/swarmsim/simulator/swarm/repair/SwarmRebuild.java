@@ -129,7 +129,7 @@ final class SwarmRebuild {
       Optional<String> why = machine.powered() ? whyStray(machine) : Optional.empty();
       if (why.isPresent()) {
         strays.add(machine);
-        byReason.computeIfAbsent(why.get(), first -> new ArrayList<>()).add(machine.hostname());
+        byReason.computeIfAbsent(why.get(), _ -> new ArrayList<>()).add(machine.hostname());
       } else if (hasOtherMember(machine) && !gone.contains(machine.hostname())) {
         dormant.add(machine.hostname());
       }

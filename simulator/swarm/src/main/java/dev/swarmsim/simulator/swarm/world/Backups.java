@@ -224,7 +224,7 @@ final class Backups {
     return Optional.of(
             "the simulated nodes know that address as %1$s; to keep it, replace %1$s and restore the backup there"
                 .formatted(origin.hostname()))
-        .filter(why -> origin != machine && machine.ip().has(copy.ip()));
+        .filter(_ -> origin != machine && machine.ip().has(copy.ip()));
   }
 
   boolean isCurrent(Copy copy, Machine machine) {
@@ -338,9 +338,9 @@ final class Backups {
       return;
     }
     if (event.after().isEmpty()) {
-      later.compute(key, (same, earlier) -> "created".equals(earlier) ? null : "removed");
+      later.compute(key, (_, earlier) -> "created".equals(earlier) ? null : "removed");
     } else if (event.before().isEmpty() || named) {
-      later.merge(key, "created", (removed, created) -> "replaced");
+      later.merge(key, "created", (_, _) -> "replaced");
     } else if (!settings(event.before().get()).equals(settings(object))) {
       later.putIfAbsent(key, "changed");
     }

@@ -46,7 +46,7 @@ final class ContainerInjector {
               tasks,
               injection,
               "dies with exit code " + code,
-              (lifecycle, place) -> lifecycle.kill(code));
+              (lifecycle, _) -> lifecycle.kill(code));
       case ContainerFault.Unhealthy(var tasks) ->
           lasting(
               withHealthChecks(tasks, injection),

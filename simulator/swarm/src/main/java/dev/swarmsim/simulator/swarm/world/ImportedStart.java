@@ -132,7 +132,7 @@ final class ImportedStart {
     machine.agentState(() -> new AgentState(node.getRole(), known, tasks));
     TaskContainers containers = machine.containers().tasks();
     containers.listen(
-        event -> {},
+        _ -> {},
         task -> SecretAndConfigFiles.of(task, objects.getSecretsList(), objects.getConfigsList()));
     tasks.forEach(task -> adopt(containers, task));
   }

@@ -70,10 +70,10 @@ public final class InitialSwarm implements Bootstrap {
   private CompletableFuture<Void> form() {
     return first
         .swarmInit(SwarmInit.DEFAULT)
-        .thenCompose(nodeId -> tune())
-        .thenCompose(done -> cluster())
+        .thenCompose(_ -> tune())
+        .thenCompose(_ -> cluster())
         .thenCompose(cluster -> joinAll(cluster))
-        .thenCompose(done -> labelAll())
+        .thenCompose(_ -> labelAll())
         .exceptionallyCompose(InitialSwarm::explained);
   }
 
@@ -114,7 +114,7 @@ public final class InitialSwarm implements Bootstrap {
   /** A node is ready for tasks when it has joined and its agent has a session. */
   @Override
   public CompletableFuture<Void> ready() {
-    return formed.thenCompose(done -> allReady());
+    return formed.thenCompose(_ -> allReady());
   }
 
   private CompletableFuture<Void> allReady() {
@@ -123,7 +123,7 @@ public final class InitialSwarm implements Bootstrap {
         .thenCompose(nodes ->
             nodes.stream().allMatch(InitialSwarm::isReady)
                 ? CompletableFuture.completedFuture(null)
-                : world.sleep(POLL_NANOS).thenCompose(done -> allReady()));
+                : world.sleep(POLL_NANOS).thenCompose(_ -> allReady()));
   }
 
   private CompletableFuture<List<Node>> nodes() {
@@ -152,7 +152,7 @@ public final class InitialSwarm implements Bootstrap {
     if (docker) {
       return CompletableFuture.completedFuture(null);
     }
-    return cluster().thenCompose(this::tune).thenApply(reply -> null);
+    return cluster().thenCompose(this::tune).thenApply(_ -> null);
   }
 
   private CompletableFuture<?> tune(Cluster cluster) {
@@ -174,9 +174,9 @@ public final class InitialSwarm implements Bootstrap {
     CompletableFuture<Void> managersJoined = CompletableFuture.completedFuture(null);
     for (NodePlan manager : managers.subList(1, managers.size())) {
       managersJoined =
-          managersJoined.thenCompose(before -> join(manager, cluster.getJoinTokens().getManager()));
+          managersJoined.thenCompose(_ -> join(manager, cluster.getJoinTokens().getManager()));
     }
-    return managersJoined.thenCompose(before -> joinWorkers(cluster.getJoinTokens().getWorker()));
+    return managersJoined.thenCompose(_ -> joinWorkers(cluster.getJoinTokens().getWorker()));
   }
 
   /**
@@ -190,8 +190,7 @@ public final class InitialSwarm implements Bootstrap {
     Arrays.fill(chains, CompletableFuture.completedFuture(null));
     for (int i = 0; i < workers.size(); i++) {
       NodePlan worker = workers.get(i);
-      chains[i % chains.length] =
-          chains[i % chains.length].thenCompose(before -> join(worker, token));
+      chains[i % chains.length] = chains[i % chains.length].thenCompose(_ -> join(worker, token));
     }
     return CompletableFuture.allOf(chains);
   }
@@ -228,7 +227,7 @@ public final class InitialSwarm implements Bootstrap {
       return engine
           .get()
           .swarmLeave(false)
-          .handle((left, failure) -> tries)
+          .handle((_, _) -> tries)
           .thenCompose(earlier -> joinLater(node, token, earlier - 1));
     }
     List<NodePlan> peers = managers.stream().filter(manager -> !manager.equals(node)).toList();
@@ -236,7 +235,7 @@ public final class InitialSwarm implements Bootstrap {
     return engine
         .get()
         .swarmJoin(SwarmJoin.at(manager, token))
-        .<Void>thenApply(role -> null)
+        .<Void>thenApply(_ -> null)
         .exceptionallyCompose(failure ->
             cause(failure) instanceof EngineException
                     || cause(failure) instanceof EngineLostException
@@ -245,7 +244,7 @@ public final class InitialSwarm implements Bootstrap {
   }
 
   private CompletableFuture<Void> joinLater(NodePlan node, String token, int tries) {
-    return world.sleep(JOIN_RETRY_NANOS).thenCompose(slept -> join(node, token, tries + 1));
+    return world.sleep(JOIN_RETRY_NANOS).thenCompose(_ -> join(node, token, tries + 1));
   }
 
   private CompletableFuture<Void> labelAll() {
@@ -253,7 +252,7 @@ public final class InitialSwarm implements Bootstrap {
     for (List<NodePlan> part : List.of(managers, workers)) {
       for (NodePlan node : part) {
         if (!node.labels().isEmpty()) {
-          labelled = labelled.thenCompose(before -> label(node));
+          labelled = labelled.thenCompose(_ -> label(node));
         }
       }
     }
@@ -283,7 +282,7 @@ public final class InitialSwarm implements Bootstrap {
                           .setSpec(spec))
                   .build());
         })
-        .<Void>thenApply(reply -> null)
+        .<Void>thenApply(_ -> null)
         .exceptionallyCompose(failure -> againIfOutOfSequence(plan, failure));
   }
 
@@ -291,7 +290,7 @@ public final class InitialSwarm implements Bootstrap {
     Throwable cause = cause(failure);
     if (cause instanceof EngineException error
         && error.getMessage().contains("update out of sequence")) {
-      return world.sleep(LABEL_RETRY_NANOS).thenCompose(slept -> label(plan));
+      return world.sleep(LABEL_RETRY_NANOS).thenCompose(_ -> label(plan));
     }
     return CompletableFuture.failedFuture(cause);
   }

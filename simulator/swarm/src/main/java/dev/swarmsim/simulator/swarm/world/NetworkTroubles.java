@@ -134,7 +134,7 @@ final class NetworkTroubles {
     return underlay
         .filters()
         .firewall(viewer.hostname(), other.hostname(), Underlay.GOSSIP_PORT)
-        .filter(rule -> gossip.lostByFirewall(viewer, other));
+        .filter(_ -> gossip.lostByFirewall(viewer, other));
   }
 
   private static Trouble ofFirewall(PacketRule rule) {

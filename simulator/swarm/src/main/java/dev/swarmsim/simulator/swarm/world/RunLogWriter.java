@@ -78,7 +78,7 @@ final class RunLogWriter {
     event
         .before()
         .filter(node -> node.getSpec().getAvailability() != after.getSpec().getAvailability())
-        .ifPresent(node ->
+        .ifPresent(_ ->
             log(
                 timeNanos,
                 Topic.NODE,
@@ -87,7 +87,7 @@ final class RunLogWriter {
     event
         .before()
         .filter(node -> node.getRole() != after.getRole())
-        .ifPresent(node ->
+        .ifPresent(_ ->
             log(
                 timeNanos,
                 Topic.NODE,

@@ -386,7 +386,7 @@ public final class SimWorld implements Connectivity, Environment {
     Machine machine = machine(name);
     return daemons
         .on(machine)
-        .filter(daemon -> machine.up())
+        .filter(_ -> machine.up())
         .flatMap(Daemon::manager)
         .map(Manager::raft);
   }

@@ -64,14 +64,14 @@ final class SiteInjector {
             .toList();
     if (rule.value() == Underlay.GOSSIP_PORT) {
       return Optional.of("gossip")
-          .filter(gossip ->
+          .filter(_ ->
               !links(rule).intersection(filtered.none().addBetween(members, members)).isEmpty());
     }
     boolean ofData =
         members.stream()
             .anyMatch(name -> underlay.dataPathPort(machines.named(name)) == rule.value());
     return Optional.of("overlay traffic")
-        .filter(traffic -> ofData && infrastructure.installed().connectsContainers(links(rule)));
+        .filter(_ -> ofData && infrastructure.installed().connectsContainers(links(rule)));
   }
 
   private Optional<String> exposedToMtu(PacketRule rule) {
@@ -80,7 +80,7 @@ final class SiteInjector {
             .flatMap(machine -> SwarmSoftware.overlaysInUse(machine).stream())
             .anyMatch(overlay -> rule.value() < Underlay.mtuOf(overlay));
     return Optional.of("large packets")
-        .filter(packets -> smaller && infrastructure.installed().connectsContainers(links(rule)));
+        .filter(_ -> smaller && infrastructure.installed().connectsContainers(links(rule)));
   }
 
   private LinkSet links(PacketRule rule) {

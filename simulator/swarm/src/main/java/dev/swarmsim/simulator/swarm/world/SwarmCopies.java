@@ -90,7 +90,7 @@ public final class SwarmCopies {
               "",
               new DataVersion(
                   QuorumMember.number(node.group()), Math.max(applied, machine.commit().index())),
-              Optional.of(new MemberId(node.raftId())).filter(id -> !hasExpired(machine))));
+              Optional.of(new MemberId(node.raftId())).filter(_ -> !hasExpired(machine))));
     }
   }
 
@@ -129,7 +129,7 @@ public final class SwarmCopies {
             place,
             entry,
             new DataVersion(QuorumMember.number(backup.node().group()), backup.commit()),
-            Optional.of(new MemberId(backup.node().raftId())).filter(id -> canResume));
+            Optional.of(new MemberId(backup.node().raftId())).filter(_ -> canResume));
     all.add(copy);
     backups.put(
         copy, new Backup(origin.hostname(), backup.node().lock().key(), voters(backup.log()) == 1));

@@ -101,7 +101,7 @@ final class SwarmSoftware implements MachineSoftware {
         for (Network network : overlaysInUse(machine)) {
           (Networks.isIngress(network)
                   ? published
-                  : hosts.computeIfAbsent(network.getId(), id -> new TreeSet<>()))
+                  : hosts.computeIfAbsent(network.getId(), _ -> new TreeSet<>()))
               .add(machine.hostname());
         }
       }

@@ -47,7 +47,7 @@ public final class Troubles {
   /** Returns what disturbs the nodes and their networks now, and what restores have undone. */
   public List<Trouble> ofNodes() {
     var found = new ArrayList<>(network.ofManagers());
-    found.addAll(ofTraffic(container -> true));
+    found.addAll(ofTraffic(_ -> true));
     for (Machine machine : world.machines().all()) {
       Optional.ofNullable(world.backups().restored().get(machine.hostname()))
           .ifPresent(restored -> found.addAll(ofRestore(machine, restored)));
@@ -217,8 +217,7 @@ public final class Troubles {
               .forEach(one ->
                   users
                       .computeIfAbsent(
-                          byId.computeIfAbsent(one.getId(), id -> one),
-                          first -> new LinkedHashSet<>())
+                          byId.computeIfAbsent(one.getId(), _ -> one), _ -> new LinkedHashSet<>())
                       .add(machine));
         }
       }
@@ -237,8 +236,8 @@ public final class Troubles {
     for (Machine machine : world.machines().all()) {
       machine
           .saved()
-          .ifPresent(node ->
-              byNodeId.computeIfAbsent(node.nodeId(), id -> new ArrayList<>()).add(machine));
+          .ifPresent(
+              node -> byNodeId.computeIfAbsent(node.nodeId(), _ -> new ArrayList<>()).add(machine));
     }
     return task ->
         byNodeId.getOrDefault(task.getNodeId(), List.of()).stream()

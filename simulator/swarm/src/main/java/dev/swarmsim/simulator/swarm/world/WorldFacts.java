@@ -73,7 +73,7 @@ public final class WorldFacts extends KeptFacts {
     }
     return service(name)
         .filter(service -> service.getSpec().hasGlobal() && desired(service) == 0)
-        .map(global -> name + " is global, and has no node");
+        .map(_ -> name + " is global, and has no node");
   }
 
   private boolean isStored(Fact fact) {

@@ -33,7 +33,7 @@ class UnusedLinksTest {
               DiskModel.standard().sync(),
               ScenarioWorkload.STANDARD,
               RaftNode::new),
-          new Checks(List.of(), violation -> {}));
+          new Checks(List.of(), _ -> {}));
   private final SimNetwork network = world.network();
 
   @Test

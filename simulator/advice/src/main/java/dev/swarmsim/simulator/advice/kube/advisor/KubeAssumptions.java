@@ -82,7 +82,7 @@ final class KubeAssumptions {
               .map(some ->
                   needs
                       .node()
-                      .filter(any -> lazy)
+                      .filter(_ -> lazy)
                       .map(node -> file.around(node, some))
                       .orElseGet(() -> file.with(some)));
         })

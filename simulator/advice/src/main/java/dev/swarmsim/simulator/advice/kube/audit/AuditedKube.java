@@ -340,7 +340,7 @@ final class AuditedKube {
                         .replace("budget", "pdb")
                         .replace("autoscaler", "hpa")
                         .replace("claim", "pvc"))
-                .filter(any -> dot > 0)
+                .filter(_ -> dot > 0)
                 .flatMap(kind -> state.objects().find(kind, subject.substring(0, dot))))
         .orElse(Tree.EMPTY);
   }
@@ -350,7 +350,7 @@ final class AuditedKube {
     String[] named = words.get(words.getFirst().equals("rollout") ? 2 : 1).split("/", 2);
     String namespace = words.contains("-n") ? words.get(words.indexOf("-n") + 1) : "";
     return ImportedKinds.named(named[0])
-        .filter(any -> named.length == 2)
+        .filter(_ -> named.length == 2)
         .map(kind ->
             state
                 .objects()

@@ -48,7 +48,7 @@ public enum KubeAuditRule implements AuditRule {
   NODE_DOWN(RuleScope.NONE, NodeDownRule::find),
   NO_HEALTH_CHECK(RuleScope.NONE, NoProbeRule::find, ApiKind.SERVICE),
   /** What the whole result depends on; see {@link KubeCopy#suspects}. */
-  UNEXAMINED(RuleScope.NONE, cluster -> Stream.empty());
+  UNEXAMINED(RuleScope.NONE, _ -> Stream.empty());
 
   @SuppressWarnings("ImmutableEnumChecker") // A method reference has no state.
   private final Function<AuditedKube, Stream<Weakness>> finder;
@@ -165,7 +165,7 @@ public enum KubeAuditRule implements AuditRule {
     Stream<String> absent =
         cluster
             .lasting()
-            .filter(any -> this == UPDATE_STUCK)
+            .filter(_ -> this == UPDATE_STUCK)
             .flatMap(one -> cluster.state().pods(one).stream().limit(1))
             .flatMap(pod -> KubeUnknowns.absent(cluster.state(), pod).stream());
     return Stream.concat(cluster.unread(needed).stream(), absent).distinct().toList();

@@ -86,7 +86,7 @@ final class KubeCapacity {
     for (KubeWorkload workload : samples.keySet()) {
       ownFailure(workload)
           .ifPresent(
-              loss -> affected.computeIfAbsent(loss, first -> new LinkedHashSet<>()).add(workload));
+              loss -> affected.computeIfAbsent(loss, _ -> new LinkedHashSet<>()).add(workload));
     }
     affected.forEach((loss, workloads) ->
         counter
@@ -141,8 +141,7 @@ final class KubeCapacity {
   private ReplicaCounter.Vacancy vacancy(
       KubeWorkload workload, Map<Object, ReplicaCounter.Vacancy> counted) {
     return counted.computeIfAbsent(
-        shapes.get(workload),
-        first -> counter.vacancy(index -> further(workload, index), MAX_COUNTED));
+        shapes.get(workload), _ -> counter.vacancy(index -> further(workload, index), MAX_COUNTED));
   }
 
   /** Each further pod of a stateful set gets claims of its own. */

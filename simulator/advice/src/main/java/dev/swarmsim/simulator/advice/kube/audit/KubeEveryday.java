@@ -69,7 +69,7 @@ final class KubeEveryday implements EverydayEvents {
     int maxWorkloads = limit(PodReplacements.MAX_WORKLOADS);
     List<KubeWorkload> running = PodReplacements.candidates(state, cluster.unknowns());
     if (!running.isEmpty()) {
-      List<Harm.Subject> chosen = within(maxWorkloads, running, one -> 1);
+      List<Harm.Subject> chosen = within(maxWorkloads, running, _ -> 1);
       events.add(Event.ofSome(Event.Kind.RESTART, chosen, running.size(), "workload"));
     }
     List<KubeWorkload> rolling =

@@ -50,7 +50,7 @@ final class KubePlayer {
 
   static Map<Harm.Subject, KubeWorkload> bySubject(KubeState state) {
     return state.workloads().stream()
-        .collect(Collectors.toMap(KubeWorkload::subject, one -> one, (first, next) -> first));
+        .collect(Collectors.toMap(KubeWorkload::subject, one -> one, (first, _) -> first));
   }
 
   /** See {@link AuditedCopy#play}. */

@@ -84,7 +84,7 @@ public record ManifestCheck(
     KubeRehearsal run = open.apply(scenario);
     KubeState state = run.state();
     List<String> zones = labels.apply(state);
-    Optional<AuditedCopy> before = cluster.map(any -> new KubeCopy(run.fresh(), zones));
+    Optional<AuditedCopy> before = cluster.map(_ -> new KubeCopy(run.fresh(), zones));
     List<Tree> assumed =
         ClusterFile.of(scenario)
             .map(file -> manifests.assumed(file.capture(), state.objects()))
@@ -175,8 +175,7 @@ public record ManifestCheck(
     if (end.exitCode() != 0) {
       var errors = new ArrayList<ReportedFinding>();
       for (String line :
-          KubectlErrors.of(words, end, watch.writes(), kind -> List.of(), kind -> false, false)
-              .lines()) {
+          KubectlErrors.of(words, end, watch.writes(), _ -> List.of(), _ -> false, false).lines()) {
         errors.add(
             ReportedFinding.rejection(
                 placeOf(line, objects, manifests),

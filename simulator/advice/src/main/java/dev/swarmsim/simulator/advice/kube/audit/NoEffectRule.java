@@ -38,12 +38,12 @@ final class NoEffectRule {
     KubeState state = cluster.state();
     Selector selector = Selector.at(budget, "spec.selector");
     return Optional.of(budget)
-        .filter(any ->
+        .filter(_ ->
             Owners.controller(budget).isEmpty()
                 && state.objects().selected(ApiKind.POD, budget.namespace(), selector).isEmpty()
                 && cluster.knowsTargetOf(budget)
                 && !KubeRoutes.hasTemplate(state, budget.namespace(), selector))
-        .map(any ->
+        .map(_ ->
             weakness(
                 budget,
                 "budget",
@@ -62,7 +62,7 @@ final class NoEffectRule {
                   "autoscaler",
                   "is for the %s %s, which does not exist".formatted(target.kind(), target.name()),
                   "Correct the scaleTargetRef, or delete the autoscaler."))
-          .filter(any -> cluster.knowsTargetOf(scaler));
+          .filter(_ -> cluster.knowsTargetOf(scaler));
     }
     return cluster.state().ready(target).stream()
         .limit(1)

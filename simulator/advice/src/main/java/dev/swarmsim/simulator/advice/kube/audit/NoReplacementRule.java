@@ -58,7 +58,7 @@ final class NoReplacementRule {
             + " is a stateful set with one pod, which is not replaced while its lost node is in the"
             + " cluster.";
     String harm = "the pod stays on that node for good";
-    Weakness.Trial trial = loss.shows(run -> run.outage(workload.subject()).map(any -> harm));
+    Weakness.Trial trial = loss.shows(run -> run.outage(workload.subject()).map(_ -> harm));
     Remedy delete =
         KubectlRemedies.forceDelete(state, state.ready(workload))
             .provided("Use the fix after the failure, and only if the node is really off.");

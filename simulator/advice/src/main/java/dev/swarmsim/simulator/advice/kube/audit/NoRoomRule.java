@@ -56,9 +56,7 @@ final class NoRoomRule {
           model.without(
               loss.nodes(), PodTraits::isReplaced, all -> all.stream().filter(counts).toList());
       if (!pods.isEmpty()) {
-        byUnit
-            .computeIfAbsent(loss.unit(), unit -> new ArrayList<>())
-            .add(new Overflow(loss, pods));
+        byUnit.computeIfAbsent(loss.unit(), _ -> new ArrayList<>()).add(new Overflow(loss, pods));
       }
     }
     return byUnit.values().stream().map(all -> weakness(cluster, all));

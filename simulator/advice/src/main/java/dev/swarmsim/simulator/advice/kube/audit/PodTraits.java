@@ -101,7 +101,7 @@ final class PodTraits {
     return services(cluster.state(), pod).stream()
         .flatMap(service -> entrance(cluster, service).stream())
         .findFirst()
-        .filter(any -> isStateless(workload, pod));
+        .filter(_ -> isStateless(workload, pod));
   }
 
   static Optional<String> entrance(AuditedKube cluster, Tree service) {
@@ -150,7 +150,7 @@ final class PodTraits {
   /** The API server has copied the hash into the selectors that have {@code matchLabelKeys}. */
   private static Object replaced(Object value, String hash) {
     return switch (value) {
-      case Tree tree -> tree.mapValues((key, inner) -> replaced(inner, hash));
+      case Tree tree -> tree.mapValues((_, inner) -> replaced(inner, hash));
       case List<?> items -> items.stream().map(item -> replaced(item, hash)).toList();
       default -> !hash.isEmpty() && value.equals(hash) ? "next" : value;
     };

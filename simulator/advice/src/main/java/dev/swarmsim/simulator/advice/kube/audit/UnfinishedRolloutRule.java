@@ -59,7 +59,7 @@ final class UnfinishedRolloutRule {
         () ->
             Stream.concat(
                     Stream.of(object)
-                        .filter(any -> waits && !workload.is(ApiKind.STATEFUL_SET))
+                        .filter(_ -> waits && !workload.is(ApiKind.STATEFUL_SET))
                         .map(KubectlRemedies::stopFirst),
                     KubectlRemedies.undo(state, workload))
                 .toList(),

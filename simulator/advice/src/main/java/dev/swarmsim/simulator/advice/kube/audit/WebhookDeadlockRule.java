@@ -75,7 +75,7 @@ final class WebhookDeadlockRule {
     return new Weakness.Trial(
         new Event(Event.Kind.STOP, PodTraits.serviceKey(hook), List.of(), all, 0, List.of(setup)),
         "all its pods are gone for a moment",
-        run -> run.outage(all.getFirst()).map(any -> harm));
+        run -> run.outage(all.getFirst()).map(_ -> harm));
   }
 
   private static boolean blocksItself(KubeState state, Tree hook) {

@@ -69,6 +69,6 @@ public record CustomRoute(
     return Optional.of(
         reason.dependingOn(
             Optional.of("what the %s %s does with %s".formatted(subject().kind(), name, service))
-                .filter(any -> !isSpecified())));
+                .filter(_ -> !isSpecified())));
   }
 }

@@ -130,7 +130,7 @@ final class KubeDeletions {
               Optional.of(
                       Harm.Reason.of("it is bound to the claim " + VolumeMatching.claimKey(object))
                           .naming("claim", VolumeMatching.claimKey(object)))
-                  .filter(any -> object.text("status.phase").equals("Bound"));
+                  .filter(_ -> object.text("status.phase").equals("Bound"));
           case NAMESPACE ->
               Stream.of(ApiKind.values())
                   .flatMap(inner ->

@@ -79,7 +79,7 @@ public final class KubeRoutes {
   /** Returns each route as it is now, as if it were new. */
   public List<Observation> present() {
     var seen = new ArrayList<Observation>();
-    routes(any -> true)
+    routes(_ -> true)
         .forEach((subject, paths) ->
             seen.add(
                 new Observation.Route(

@@ -231,6 +231,6 @@ public final class PodReplacements {
             unknowns
                 .ofShortfall(state, workload, lostZones)
                 .or(() -> stranded ? unknowns.ofStranded(state.object(workload)) : Optional.empty())
-                .filter(any -> state.hasQuorum()));
+                .filter(_ -> state.hasQuorum()));
   }
 }

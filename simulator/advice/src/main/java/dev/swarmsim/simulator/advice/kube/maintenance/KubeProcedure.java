@@ -61,7 +61,7 @@ final class KubeProcedure {
         stuck ? Attempt.HANGS : "then wait until its pods run elsewhere");
     drain
         .failure()
-        .filter(any -> !rehearsal.hasTimedOut())
+        .filter(_ -> !rehearsal.hasTimedOut())
         .ifPresent(error -> log.note(Tone.BAD, "the drain fails: " + error));
 
     if (!drain.unmanaged().isEmpty()) {
@@ -106,7 +106,7 @@ final class KubeProcedure {
           rehearsal.type(
               Stream.concat(
                       Stream.of(words),
-                      Stream.of("--wait=false").filter(any -> words[0].equals("delete")))
+                      Stream.of("--wait=false").filter(_ -> words[0].equals("delete")))
                   .toList());
       rehearsal.releaseNodes(watch).forEach(text -> log.note(Tone.WARNING, text));
       if (end.exitCode() != 0) {

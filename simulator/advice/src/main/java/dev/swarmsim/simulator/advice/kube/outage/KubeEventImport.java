@@ -141,8 +141,7 @@ public final class KubeEventImport implements EventImport {
         time(event, "series.lastObservedTime", "lastTimestamp", "deprecatedLastTimestamp");
     if (firstNanos <= 0 || lastNanos < 0 || kind.endsWith(" ")) {
       problems
-          .computeIfAbsent(
-              "events without a valid time or a reason, about", sort -> new TreeSet<>())
+          .computeIfAbsent("events without a valid time or a reason, about", _ -> new TreeSet<>())
           .add(object);
       return;
     }
@@ -167,7 +166,7 @@ public final class KubeEventImport implements EventImport {
     if (count > (combined ? 1 : 2) && CAUSE.matcher(kind).matches()) {
       problems
           .computeIfAbsent(
-              "repeated events whose times Kubernetes has not kept, about", sort -> new TreeSet<>())
+              "repeated events whose times Kubernetes has not kept, about", _ -> new TreeSet<>())
           .add(object);
     }
   }

@@ -78,7 +78,7 @@ enum KubeEventKind {
     for (KubeEventKind kind : values()) {
       for (String object : kind.objects.split("\\|", -1)) {
         for (String reason : kind.reasons.split("\\|", -1)) {
-          BY_NAME.computeIfAbsent(object + " " + reason, name -> new ArrayList<>()).add(kind);
+          BY_NAME.computeIfAbsent(object + " " + reason, _ -> new ArrayList<>()).add(kind);
         }
       }
     }

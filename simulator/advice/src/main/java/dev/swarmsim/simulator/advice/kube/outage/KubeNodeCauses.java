@@ -79,10 +79,10 @@ final class KubeNodeCauses {
         failovers.put(event.nanos(), event);
       } else if (kind == KubeEventKind.POD_DELETED) {
         deletions
-            .computeIfAbsent(KubeEventKind.key(event, 0), pod -> new ArrayList<>())
+            .computeIfAbsent(KubeEventKind.key(event, 0), _ -> new ArrayList<>())
             .add(event.nanos());
       } else if (file.node(node).isPresent()) {
-        events.computeIfAbsent(node, name -> new ArrayList<>()).add(event);
+        events.computeIfAbsent(node, _ -> new ArrayList<>()).add(event);
       } else if (!node.isEmpty()) {
         outage.omit("nodes that are not in the import", node);
       }

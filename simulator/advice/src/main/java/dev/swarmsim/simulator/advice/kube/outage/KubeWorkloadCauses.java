@@ -347,7 +347,7 @@ final class KubeWorkloadCauses {
                   one.deletion.isPresent()
                       && pod.firstNanos() - one.endNanos() < maxGapNanos(workload));
       if (pod.isNew() || pod.first(KubeEventKind.PULL).isPresent()) {
-        followRollouts(pod, slot, images.computeIfAbsent(slot, unknown -> new TreeMap<>()), old);
+        followRollouts(pod, slot, images.computeIfAbsent(slot, _ -> new TreeMap<>()), old);
       }
     }
   }

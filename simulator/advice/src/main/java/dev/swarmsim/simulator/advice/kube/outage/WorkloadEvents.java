@@ -67,7 +67,7 @@ final class WorkloadEvents {
   }
 
   private static <T> List<T> listOf(Map<String, List<T>> lists, Tree workload) {
-    return lists.computeIfAbsent(id(workload), id -> new ArrayList<>());
+    return lists.computeIfAbsent(id(workload), _ -> new ArrayList<>());
   }
 
   private Optional<Tree> find(String kind, String key) {

@@ -170,7 +170,7 @@ public final class ClusterDrift {
     boolean recreated = !was.uid().equals(is.uid());
     List<String> remarks =
         Stream.concat(
-                Stream.of("it was removed and created again").filter(any -> recreated),
+                Stream.of("it was removed and created again").filter(_ -> recreated),
                 moves.stream())
             .toList();
     if (!settings.isEmpty() || !remarks.isEmpty()) {
@@ -230,6 +230,6 @@ public final class ClusterDrift {
         .collect(
             Collectors.groupingBy(
                 pod -> KubeWorkload.of(ApiKind.POD, pod, owners),
-                Collectors.toMap(Tree::uid, Pods::node, (first, same) -> first)));
+                Collectors.toMap(Tree::uid, Pods::node, (first, _) -> first)));
   }
 }

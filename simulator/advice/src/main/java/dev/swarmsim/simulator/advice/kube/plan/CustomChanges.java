@@ -137,7 +137,7 @@ final class CustomChanges {
 
   private void compare(Tree manifest) {
     Optional<CustomObject> stored = known.find(manifest);
-    Optional<String> unread = known.whyUnread(manifest).filter(any -> stored.isEmpty());
+    Optional<String> unread = known.whyUnread(manifest).filter(_ -> stored.isEmpty());
     Optional<String> rejection = rejection(manifest, stored.isPresent());
     if (rejection.isPresent()) {
       errors.add(noun(manifest) + " " + label(manifest) + ": " + rejection.get());
@@ -147,7 +147,7 @@ final class CustomChanges {
     } else if (stored.isEmpty() && known.definitionOf(manifest).isEmpty()) {
       withoutDefinition(manifest);
     } else if (command.equals("delete")) {
-      stored.ifPresent(any -> write(manifest, ObjectChange.Operation.REMOVE, List.of()));
+      stored.ifPresent(_ -> write(manifest, ObjectChange.Operation.REMOVE, List.of()));
     } else if (stored.isEmpty() && command.matches("apply|create")) {
       write(manifest, ObjectChange.Operation.ADD, List.of());
     } else if (!command.equals("apply")) {
@@ -184,7 +184,7 @@ final class CustomChanges {
                   manifest.text("apiVersion"),
                   Prose.list(definition.get().versions())));
     } else if (exists) {
-      return Optional.of("it already exists").filter(any -> command.equals("create"));
+      return Optional.of("it already exists").filter(_ -> command.equals("create"));
     }
     String namespace = manifest.namespace();
     boolean homeless =
@@ -192,7 +192,7 @@ final class CustomChanges {
             && run.unknowns().unread().knows(ApiKind.NAMESPACE)
             && submitted.objects().find(ApiKind.NAMESPACE, "", namespace).isEmpty();
     return Optional.of("namespaces \"" + namespace + "\" not found")
-        .filter(any -> homeless && !command.equals("delete"));
+        .filter(_ -> homeless && !command.equals("delete"));
   }
 
   /**
@@ -233,8 +233,8 @@ final class CustomChanges {
         .map(one ->
             new ObjectChange.Setting(
                 one.path().replaceFirst("^(spec|metadata)\\.", ""),
-                hidden.filter(any -> one.before()),
-                hidden.filter(any -> one.after())))
+                hidden.filter(_ -> one.before()),
+                hidden.filter(_ -> one.after())))
         .toList();
   }
 

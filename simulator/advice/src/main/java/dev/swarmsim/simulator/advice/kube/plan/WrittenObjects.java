@@ -110,7 +110,7 @@ final class WrittenObjects {
       (ImportedKinds.ALL.contains(kind) ? doubts : unimported)
           .addAll(unknowns.unread().in(namespace, kind));
     }
-    unknowns.ofChange(old).filter(any -> kind != ApiKind.POD).ifPresent(doubts::add);
+    unknowns.ofChange(old).filter(_ -> kind != ApiKind.POD).ifPresent(doubts::add);
     if (settings.stream().anyMatch(setting -> setting.name().equals("replicas"))) {
       doubts.addAll(unknowns.unread().in(namespace, ApiKind.AUTOSCALER));
     }
@@ -129,7 +129,7 @@ final class WrittenObjects {
             known ? operation : ObjectChange.Operation.UNKNOWN,
             known ? settings : List.of(),
             Optional.of(new KubeWorkload(kind.kind(), namespace, write.name()))
-                .filter(any -> hasPods)
+                .filter(_ -> hasPods)
                 .map(observations::rollout),
             ObjectDiff.images(now).stream().filter(image -> !tried.contains(image)).toList(),
             false));

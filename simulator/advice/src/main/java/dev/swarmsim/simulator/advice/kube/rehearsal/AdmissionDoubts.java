@@ -171,7 +171,7 @@ final class AdmissionDoubts {
   /** Returns the webhooks that have given a pod's predecessors other rules for their placement. */
   List<String> ofPending(KubeState state, Tree pod) {
     return predecessor(pod).filter(old -> isPlacedOtherwise(old, pod)).stream()
-        .flatMap(old -> gates(state).stream())
+        .flatMap(_ -> gates(state).stream())
         .filter(gate ->
             gate.kind() == ApiKind.MUTATING_WEBHOOKS
                 && selects(state, gate, "CREATE", ApiKind.POD, "", List.of(pod)))
@@ -253,7 +253,7 @@ final class AdmissionDoubts {
         .filter(pod -> pod.namespace().equals(namespace) && !violates(state, namespace, pod))
         .filter(pod -> violates(state, namespace, importedTemplate(pod)))
         .findAny()
-        .map(pod -> "what is added to new pods, with which the earlier ones pass Pod Security");
+        .map(_ -> "what is added to new pods, with which the earlier ones pass Pod Security");
   }
 
   /** Returns the template from which an imported pod was created; empty if it is unknown. */

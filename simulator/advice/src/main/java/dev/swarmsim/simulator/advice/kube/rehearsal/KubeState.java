@@ -71,7 +71,7 @@ public final class KubeState implements NodeInventory<Tree> {
     this.rejections = probe.rejections().messages();
     Facts facts = probe.software().facts();
     this.controlPlanes = probe.software().controlPlanes();
-    this.leader = facts.leader().filter(name -> facts.writable());
+    this.leader = facts.leader().filter(_ -> facts.writable());
     this.spare = facts.managersUp() - facts.quorum(facts.managers());
   }
 

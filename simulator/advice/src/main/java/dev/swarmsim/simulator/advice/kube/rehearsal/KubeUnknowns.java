@@ -65,7 +65,7 @@ public final class KubeUnknowns {
     return state.pending(workload).stream()
         .flatMap(pod -> ofPending(state, pod, lostZones).stream())
         .findFirst()
-        .or(() -> ofController(state, workload).filter(any -> state.pending(workload).isEmpty()))
+        .or(() -> ofController(state, workload).filter(_ -> state.pending(workload).isEmpty()))
         .or(() -> ofRejection(state, workload));
   }
 
@@ -111,7 +111,7 @@ public final class KubeUnknowns {
    */
   public Optional<String> ofStranded(Tree workload) {
     return operatorOf(workload)
-        .filter(any -> workload.text("kind").equals(ApiKind.STATEFUL_SET.kind()))
+        .filter(_ -> workload.text("kind").equals(ApiKind.STATEFUL_SET.kind()))
         .flatMap(this::ofReplacing);
   }
 
@@ -195,7 +195,7 @@ public final class KubeUnknowns {
         .ifPresent(
             label -> assumptions.use(AssumptionForm.GROWS, one -> one.subjects().contains(label)));
     file.filter(known -> known.unsavedOwners().own(object) || operatorOf(object).isPresent())
-        .ifPresent(any ->
+        .ifPresent(_ ->
             assumptions.use(
                 AssumptionForm.REPLACES, naming(StandIns.kindOf(StandIns.ownerOf(object)))));
   }
@@ -250,7 +250,7 @@ public final class KubeUnknowns {
               assumptions.likelyHarm(
                   doubt + " of another sort",
                   "Some pods stay pending, since no present node has their labels."))
-          .filter(any ->
+          .filter(_ ->
               volumes.stream()
                   .noneMatch(volume -> volume.has("spec.local") || volume.has("spec.hostPath")));
     }
@@ -285,7 +285,7 @@ public final class KubeUnknowns {
     KubeWorkload workload = state.workload(pod);
     if (pod.isDeleting()) {
       return pod.texts(Owners.FINALIZERS).stream()
-          .filter(any -> state.isUp(Pods.node(pod)))
+          .filter(_ -> state.isUp(Pods.node(pod)))
           .findFirst()
           .map(this::ofFinalizer);
     }
@@ -364,7 +364,7 @@ public final class KubeUnknowns {
     List<Tree> pods = created.values().stream().flatMap(List::stream).toList();
     // Unsaved pods may run on any node, and take its room.
     doubts.addAll(unread.anywhere(ApiKind.POD));
-    created.forEach((workload, own) -> doubts.addAll(ofEndpoints(before, workload)));
+    created.forEach((workload, _) -> doubts.addAll(ofEndpoints(before, workload)));
     for (Tree pod : pods) {
       doubts.addAll(absent(before, pod));
       doubts.addAll(
@@ -414,7 +414,7 @@ public final class KubeUnknowns {
    */
   public long importedPods(KubeState state, KubeWorkload workload) {
     return file.stream()
-        .filter(any -> ofController(state, workload).isPresent())
+        .filter(_ -> ofController(state, workload).isPresent())
         .flatMap(known -> known.capture().all(ApiKind.POD).stream())
         .filter(pod -> Pods.isReady(pod) && state.workload(pod).equals(workload))
         .count();
@@ -472,7 +472,7 @@ public final class KubeUnknowns {
 
   /** Returns the template from which a pod was created; empty if it is unknown. */
   public Tree templateOf(KubeState state, Tree pod) {
-    return file.map(any -> admission.importedTemplate(pod))
+    return file.map(_ -> admission.importedTemplate(pod))
         .filter(template -> !template.isEmpty())
         .orElseGet(() -> state.owner(pod).tree("spec.template"));
   }

@@ -87,7 +87,7 @@ public record NodeDrain(
             && !evictable(last, node).isEmpty();
     String error =
         last.hasQuorum()
-            ? end.output().strip().lines().reduce("", (earlier, later) -> later)
+            ? end.output().strip().lines().reduce("", (_, later) -> later)
             : "etcd has no quorum";
     return new NodeDrain(
         List.copyOf(words),

@@ -161,7 +161,7 @@ public final class PodShortfalls {
   /** Only an event names the object that a volume lacks. */
   private static Optional<Harm.Reason> withoutFiles(KubeState state, Tree pod) {
     return pod.trees("spec.volumes").stream()
-        .filter(any -> Pods.phase(pod).equals("Pending"))
+        .filter(_ -> Pods.phase(pod).equals("Pending"))
         .flatMap(volume ->
             Stream.concat(
                 missing(state, pod, ApiKind.CONFIG_MAP, volume.tree("configMap")),

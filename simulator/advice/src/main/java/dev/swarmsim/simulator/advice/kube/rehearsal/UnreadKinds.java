@@ -78,7 +78,7 @@ public final class UnreadKinds {
                     (known.lacksSome(kind) ? AssumptionForm.UNSAVED : AssumptionForm.NONE)
                         .of(kind.plural()));
               }
-              return Optional.of(doubt).filter(any -> !isStated(AssumptionForm.UNSAVED, kind));
+              return Optional.of(doubt).filter(_ -> !isStated(AssumptionForm.UNSAVED, kind));
             })
         .stream();
   }

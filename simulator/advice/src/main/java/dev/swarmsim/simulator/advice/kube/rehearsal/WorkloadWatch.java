@@ -92,7 +92,7 @@ public final class WorkloadWatch {
 
   /** Returns what could make the real result of the steps worse, and does not run on the copy. */
   public List<String> doubts() {
-    return doubts(any -> false);
+    return doubts(_ -> false);
   }
 
   /**
@@ -146,7 +146,7 @@ public final class WorkloadWatch {
       byPod
           .computeIfAbsent(
               pod.uid(),
-              uid ->
+              _ ->
                   gauges.computeIfAbsent(
                       probe.workload(pod), workload -> new PodGauge(workload, List.of())))
           .apply(change);

@@ -94,7 +94,7 @@ final class QuotaRoom {
   private static Map<String, Quantity> used(Map<String, Map<String, Quantity>> all, Tree quota) {
     return all.computeIfAbsent(
         quota.key(),
-        key -> {
+        _ -> {
           var amounts = new TreeMap<String, Quantity>();
           quota
               .tree("status.used")

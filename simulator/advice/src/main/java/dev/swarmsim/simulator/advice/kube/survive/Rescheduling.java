@@ -56,7 +56,7 @@ final class Rescheduling {
   private void put(ApiKind kind, Tree named, Tree object) {
     Tree old = objects.put(kind, kind.key(named), object.isEmpty() ? null : object);
     scheduler.changed(
-        new CacheChange(kind, old == null ? Tree.EMPTY : old, object, objects), key -> {});
+        new CacheChange(kind, old == null ? Tree.EMPTY : old, object, objects), _ -> {});
   }
 
   /** Evicts a pod of a lost node. It stays Terminating there, where affinities still see it. */

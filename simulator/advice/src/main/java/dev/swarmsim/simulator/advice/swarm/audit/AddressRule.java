@@ -135,7 +135,7 @@ final class AddressRule {
     return run.impacts()
         .apply(SwarmState.subject(service))
         .filter(impact -> impact.failed() > 0)
-        .flatMap(impact -> Shortfalls.lastError(after, service))
+        .flatMap(_ -> Shortfalls.lastError(after, service))
         .map(error -> "tasks fail: " + error.text());
   }
 

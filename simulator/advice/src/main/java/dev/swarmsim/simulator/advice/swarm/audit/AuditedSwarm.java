@@ -55,7 +55,7 @@ final class AuditedSwarm {
     this.labels = labels;
     this.rootValidity =
         SwarmFile.of(swarm.scenario())
-            .filter(file -> !swarm.hasRotatedRoot())
+            .filter(_ -> !swarm.hasRotatedRoot())
             .flatMap(RootExpiry::remaining);
     Unknowns unknowns = Unknowns.of(swarm.scenario());
     this.knowsServices =
@@ -76,7 +76,7 @@ final class AuditedSwarm {
             .shortages()
             .forEach(shortage ->
                 setbacks
-                    .computeIfAbsent(shortage.service(), name -> new ArrayList<>())
+                    .computeIfAbsent(shortage.service(), _ -> new ArrayList<>())
                     .add(new Setback(loss, shortage)));
       }
     }

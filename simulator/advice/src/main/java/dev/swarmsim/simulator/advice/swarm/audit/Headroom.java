@@ -67,7 +67,7 @@ final class Headroom {
         state
             .store()
             .ingress()
-            .filter(network -> Networks.needsIngress(service.getSpec()))
+            .filter(_ -> Networks.needsIngress(service.getSpec()))
             .map(Network::getId)
             .stream();
     return Stream.concat(Networks.targets(service.getSpec()).stream(), ingress)
@@ -77,7 +77,7 @@ final class Headroom {
 
   /** Returns the ids of the nodes that could run a service if they had room. */
   Set<String> eligibleIds(Service service) {
-    return eligibleIds.computeIfAbsent(service.getId(), id -> idsFor(service));
+    return eligibleIds.computeIfAbsent(service.getId(), _ -> idsFor(service));
   }
 
   private Set<String> idsFor(Service service) {

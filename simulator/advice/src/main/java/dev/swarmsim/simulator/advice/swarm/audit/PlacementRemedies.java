@@ -297,7 +297,7 @@ final class PlacementRemedies {
   /** Adds a preference for spreading over zones, if there are any and the service has none. */
   static Optional<Remedy> zonePreference(AuditedSwarm swarm, Service service) {
     return swarm.zones().stream()
-        .filter(zone -> service.getSpec().getTask().getPlacement().getSpreadCount() == 0)
+        .filter(_ -> service.getSpec().getTask().getPlacement().getSpreadCount() == 0)
         .findFirst()
         .map(PlacementRemedies::descriptor)
         .map(label ->

@@ -138,7 +138,7 @@ record ServiceView(SwarmState state, Service service, Task task) {
                   "config " + reference.getFile().getName(),
                   config.getSpec().getData().toStringUtf8()));
     }
-    texts.replaceAll((name, text) -> state.unknowns().readable(text));
+    texts.replaceAll((_, text) -> state.unknowns().readable(text));
     return texts;
   }
 

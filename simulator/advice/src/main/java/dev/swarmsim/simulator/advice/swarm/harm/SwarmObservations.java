@@ -92,7 +92,7 @@ public record SwarmObservations(SwarmState before, SwarmState after, List<String
                 .filter(old -> isUpdated(old, impact))
                 .isEmpty();
     var seen = new ArrayList<>(tasks.afterReboot(impact, level, rebootedIds));
-    seen.addAll(tasks.onUntriedNodes(service, impact.started(), level, node -> isRetried));
+    seen.addAll(tasks.onUntriedNodes(service, impact.started(), level, _ -> isRetried));
     return List.copyOf(seen);
   }
 

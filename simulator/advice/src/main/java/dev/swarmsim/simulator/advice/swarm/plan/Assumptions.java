@@ -72,7 +72,7 @@ final class Assumptions {
   /** Returns the assumptions behind a change, each a clause that can follow "assumed: ". */
   static List<String> of(SwarmPlanWording plan, ObjectChange change) {
     return change.rollout().stream()
-        .filter(rollout -> change.operation() != ObjectChange.Operation.REMOVE)
+        .filter(_ -> change.operation() != ObjectChange.Operation.REMOVE)
         .map(rollout -> new Assumptions(plan, change, Impact.of(rollout.impact()).service()))
         .flatMap(assumptions -> RULES.stream().flatMap(rule -> rule.apply(assumptions)))
         .toList();
@@ -165,7 +165,7 @@ final class Assumptions {
 
   private Stream<String> image() {
     return untriedImage(plan.before(), service).stream()
-        .filter(image -> startsTasks())
+        .filter(_ -> startsTasks())
         .map(image ->
             image.replaceFirst("@.*", "") + " can be pulled and starts; no task has run it");
   }
@@ -197,8 +197,8 @@ final class Assumptions {
         .map(needed -> "its health check passes; it needs " + needed + ", which is not simulated")
         .or(() ->
             Optional.of("its health check passes, as it did before the import")
-                .filter(text -> observed))
-        .filter(text -> startsTasks())
+                .filter(_ -> observed))
+        .filter(_ -> startsTasks())
         .stream();
   }
 
@@ -219,10 +219,10 @@ final class Assumptions {
             .get(ObjectKind.SERVICE, service.getId())
             .flatMap(was -> file.flatMap(known -> known.observedFailure(was)));
     return now
-        .map(error -> "its tasks keep failing as they did before the import")
+        .map(_ -> "its tasks keep failing as they did before the import")
         .or(() ->
             earlier
-                .filter(error -> startsTasks())
+                .filter(_ -> startsTasks())
                 .map(error -> "the change ends the failures of its tasks (" + error + ")"))
         .stream();
   }

@@ -78,7 +78,7 @@ final class UnsetVariables {
     var uses = new TreeMap<String, List<UnsetVariable>>();
     Optional<List<ServiceSpec>> specs =
         services(use -> {
-          uses.computeIfAbsent(use.name(), first -> new ArrayList<>()).add(use);
+          uses.computeIfAbsent(use.name(), _ -> new ArrayList<>()).add(use);
           return Optional.empty();
         });
     uses.forEach((name, all) -> {
@@ -133,7 +133,7 @@ final class UnsetVariables {
 
   private static SortedMap<String, Predicate<String>> allSettings(List<UnsetVariable> uses) {
     var byService = new TreeMap<String, Predicate<String>>();
-    uses.forEach(use -> use.service().ifPresent(service -> byService.put(service, name -> true)));
+    uses.forEach(use -> use.service().ifPresent(service -> byService.put(service, _ -> true)));
     return byService;
   }
 

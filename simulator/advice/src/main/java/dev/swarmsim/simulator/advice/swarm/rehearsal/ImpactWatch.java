@@ -66,10 +66,10 @@ public final class ImpactWatch {
 
     for (StoreEvent<?> event : commit.events()) {
       if (event.object() instanceof Service service) {
-        Gauge gauge = gauges.computeIfAbsent(service.getId(), id -> new Gauge(service, List.of()));
+        Gauge gauge = gauges.computeIfAbsent(service.getId(), _ -> new Gauge(service, List.of()));
         gauge.service = service;
         if (event.after().isEmpty()) {
-          gauge.running.stopIf(task -> true, commit.timeNanos());
+          gauge.running.stopIf(_ -> true, commit.timeNanos());
         }
         touched.add(gauge);
       } else if (event.object() instanceof Task task && gauges.containsKey(task.getServiceId())) {

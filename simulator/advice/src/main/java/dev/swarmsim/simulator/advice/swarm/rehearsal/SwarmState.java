@@ -127,7 +127,7 @@ public final class SwarmState implements NodeInventory<Node> {
         nodes.values().stream()
             .filter(node -> members.isEmpty() ? isManager(node) : members.contains(node.getId()))
             .toList();
-    this.leader = probe.world().leader().filter(name -> probe.isWritable());
+    this.leader = probe.world().leader().filter(_ -> probe.isWritable());
     this.quorum = probe.world().settings().raft().quorumRule().quorum(Math.max(1, managers.size()));
   }
 
@@ -408,7 +408,7 @@ public final class SwarmState implements NodeInventory<Node> {
     for (Service service : state.services()) {
       for (Task task : state.running(service)) {
         nodes
-            .computeIfAbsent(task.getNodeId(), id -> new LinkedHashMap<>())
+            .computeIfAbsent(task.getNodeId(), _ -> new LinkedHashMap<>())
             .put(task.getId(), ObjectKind.SERVICE.name(service));
       }
     }

@@ -195,7 +195,7 @@ public final class LossModel {
   private void reschedule(Map<String, Long> detectedNanos) {
     var due = new TreeMap<Long, List<Task>>();
     detectedNanos.forEach((id, nanos) ->
-        due.computeIfAbsent(nanos, key -> new ArrayList<>()).addAll(tasksOn(List.of(id))));
+        due.computeIfAbsent(nanos, _ -> new ArrayList<>()).addAll(tasksOn(List.of(id))));
     while (!due.isEmpty()) {
       long nowNanos = due.firstKey();
       lost.stream()
@@ -210,7 +210,7 @@ public final class LossModel {
             Math.max(
                 detectedNanos.get(misplaced.getNodeId()),
                 nowNanos + Defaults.restartDelayNanos(misplaced.getSpec()));
-        due.computeIfAbsent(againNanos, key -> new ArrayList<>()).add(misplaced);
+        due.computeIfAbsent(againNanos, _ -> new ArrayList<>()).add(misplaced);
       }
     }
     // The scheduler retries pending tasks, so their reasons count all lost nodes.
@@ -266,7 +266,7 @@ public final class LossModel {
       }
       if (useRestart(task)) {
         groups
-            .computeIfAbsent(service.getId(), id -> new ArrayList<>())
+            .computeIfAbsent(service.getId(), _ -> new ArrayList<>())
             .add(SwarmState.replacement(service, task));
       } else {
         reasonsByService.putIfAbsent(service.getId(), Shortfalls.NOT_REPLACED);

@@ -126,7 +126,7 @@ class CustomPlanTest {
   }
 
   private static ClusterFile file(UnaryOperator<ClusterCapture> edit, Tree... custom) {
-    ClusterCapture live = TestClusters.withValues(WEB, objects -> {}).capture();
+    ClusterCapture live = TestClusters.withValues(WEB, _ -> {}).capture();
     var collector = new ClusterCollector(KEY);
     live.objects()
         .forEach(
@@ -248,7 +248,7 @@ class CustomPlanTest {
     Map<String, String> files = Map.of("new.yaml", ENTRANCE.replace("hunter2", "hunter5"));
 
     for (ClusterFile file :
-        List.of(file(same -> same, applied(ENTRANCE)), TestClusters.imported(WEB, any -> {}))) {
+        List.of(file(same -> same, applied(ENTRANCE)), TestClusters.imported(WEB, _ -> {}))) {
       KubeRehearsal copy = KubeRehearsal.open(file.spec("copy"), assumptions, () -> false);
       Plan plan =
           KubePlanner.plan(copy, PlanRequest.of(List.of(command.split(" ", -1)), files, false))

@@ -250,11 +250,11 @@ class KubeAdvisorTest {
   void diffListsSettingsWithoutPrivateValues() {
     Advice advice =
         ClusterDrift.of(
-                TestClusters.imported(SECRET, objects -> {}),
+                TestClusters.imported(SECRET, _ -> {}),
                 TestClusters.imported(
                     SECRET.replace("hunter2", "hunter3").replace("replicas: 3", "replicas: 2")
                         + budget("web", 1),
-                    objects -> {}),
+                    _ -> {}),
                 false)
             .advice();
 
@@ -276,7 +276,7 @@ class KubeAdvisorTest {
     ClusterFile file =
         TestClusters.withValues(
             SECRET + "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: env}, data: {a: b}}",
-            objects -> {});
+            _ -> {});
 
     DriftReport drift = ClusterDrift.of(keyed(file, "one"), keyed(file, "other"), false);
 

@@ -53,8 +53,7 @@ class KubeDataTest {
         template: {metadata: {labels: {app: slow}}, spec: {containers: [{name: db, image: "app:1", volumeMounts: [{name: s, mountPath: /srv}]}]}}}}
       """;
 
-  private static final ScenarioSpec CLUSTER =
-      TestClusters.imported(SHOP, objects -> {}).spec("copy");
+  private static final ScenarioSpec CLUSTER = TestClusters.imported(SHOP, _ -> {}).spec("copy");
 
   private static String brief(List<Harm> harms) {
     return harms.stream()
@@ -167,7 +166,7 @@ class KubeDataTest {
     Map<String, String> files = Map.of("new.yaml", SHOP.replace("claimName: a", "claimName: b"));
     ManifestCheck applied =
         ManifestCheck.of(
-            Optional.of(CLUSTER), files, "default", TestClusters::open, state -> List.of());
+            Optional.of(CLUSTER), files, "default", TestClusters::open, _ -> List.of());
 
     assertEquals("data-lost db", brief(applied.harms()));
   }

@@ -74,8 +74,7 @@ class KubeHarmTest {
         template: {spec: {restartPolicy: Never, nodeSelector: {kubernetes.io/hostname: w3}, containers: [{name: r, image: app}]}}}}}}
       """;
 
-  private static final ScenarioSpec CLUSTER =
-      TestClusters.imported(SHOP, objects -> {}).spec("copy");
+  private static final ScenarioSpec CLUSTER = TestClusters.imported(SHOP, _ -> {}).spec("copy");
 
   private static String harms(KubeRehearsal copy, String line) {
     return KubePlanner.plan(copy, PlanRequest.of(List.of(line.split(" ", -1)), Map.of(), false))

@@ -30,7 +30,7 @@ final class Questions {
   }
 
   static KubeRehearsal copy(String manifests) {
-    return copy(manifests, objects -> {});
+    return copy(manifests, _ -> {});
   }
 
   static Advice drain(KubeRehearsal copy) {

@@ -130,7 +130,7 @@ final class KubeAuditTest {
             Map.of("m.yaml", manifests),
             "default",
             KubeAuditTest::open,
-            state -> List.of("zone"))
+            _ -> List.of("zone"))
         .after();
   }
 
@@ -191,7 +191,7 @@ final class KubeAuditTest {
                 .anyMatch(words -> String.join(" ", words).contains(command)),
         fix::toString);
     assertEquals(first.weakness().proof() instanceof Weakness.Trial, first.run().isPresent());
-    assertFalse(report.advice("", id -> "").data().toString().contains("PLANTED"));
+    assertFalse(report.advice("", _ -> "").data().toString().contains("PLANTED"));
   }
 
   @Tag("slow")
@@ -290,7 +290,7 @@ final class KubeAuditTest {
 
     assertEquals(List.of(), ids(report.findings()));
     assertEquals(undecided, String.join("", ids(report.undecided())));
-    assertEquals(cpus > 1, report.advice("", id -> "").verdict().contains("karpenter"));
+    assertEquals(cpus > 1, report.advice("", _ -> "").verdict().contains("karpenter"));
   }
 
   @Test
@@ -369,7 +369,7 @@ final class KubeAuditTest {
                         Map.of("m.yaml", manifest),
                         "default",
                         KubeAuditTest::open,
-                        state -> List.of()))
+                        _ -> List.of()))
             .getMessage();
 
     assertTrue(message.contains(field) && !message.contains("PLANTED"), message);
@@ -458,7 +458,7 @@ final class KubeAuditTest {
                 web + "\n---\n" + web.replace("web", "api"),
                 "label namespace/default pod-security.kubernetes.io/enforce=restricted",
                 same -> same));
-    List<Block> blocks = report.advice("", id -> "").blocks();
+    List<Block> blocks = report.advice("", _ -> "").blocks();
     assertEquals(
         List.of("cannot-restart:default/api", "cannot-restart:default/web"),
         ids(report.findings()));
@@ -470,7 +470,7 @@ final class KubeAuditTest {
   void gapOfASingleWorkerIsCountedAndFailsNothing() throws Exception {
     AuditReport report = check(applied(manifests("replicas: 1", "", "")));
     assertFalse(report.hasFinding(Severity.LOW));
-    Advice advice = report.advice("", id -> "");
+    Advice advice = report.advice("", _ -> "");
     assertTrue(advice.blocks().toString().contains("Not reported: 1 harm that a sound cluster"));
     assertTrue(
         advice
@@ -490,11 +490,11 @@ final class KubeAuditTest {
     Advice waived =
         new Auditor(new Auditor.Request(List.of(), waivers, false), Runnable::run)
             .check(copy)
-            .advice("", id -> "");
+            .advice("", _ -> "");
     Advice old =
         new Auditor(new Auditor.Request(List.of(), List.of(), false), Runnable::run)
             .checkChange(copy, copy.fresh(), List.of())
-            .advice("", id -> "");
+            .advice("", _ -> "");
     assertEquals("No findings. Waived: 1.", waived.verdict());
     assertEquals("No new findings. As before: 1.", old.verdict());
   }

@@ -18,11 +18,7 @@ class ManifestCheckTest {
 
   private static ManifestCheck apply(String manifests) throws ManifestCheck.RejectedManifests {
     return ManifestCheck.of(
-        Optional.empty(),
-        Map.of("all.yaml", manifests),
-        "",
-        TestClusters::open,
-        state -> List.of());
+        Optional.empty(), Map.of("all.yaml", manifests), "", TestClusters::open, _ -> List.of());
   }
 
   @ParameterizedTest

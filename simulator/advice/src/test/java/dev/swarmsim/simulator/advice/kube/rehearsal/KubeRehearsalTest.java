@@ -38,7 +38,7 @@ class KubeRehearsalTest {
         TestClusters.open(
             TestClusters.imported(
                     TestClusters.deployment("web", 1, "100m", "") + TestClusters.budget("web", 1),
-                    objects -> {})
+                    _ -> {})
                 .spec("copy"));
     assertEquals(
         List.of("the budget default/web needs 1 healthy pod and has 1"),
@@ -66,8 +66,7 @@ class KubeRehearsalTest {
 
   @Test
   void copyOfASimulatedClusterGivesOutNoImportedUid() {
-    ClusterFile file =
-        TestClusters.imported(TestClusters.deployment("web", 9, "10m", ""), objects -> {});
+    ClusterFile file = TestClusters.imported(TestClusters.deployment("web", 9, "10m", ""), _ -> {});
     KubeRehearsal run = TestClusters.open(file.spec("copy"));
     run.type(List.of("create", "deployment", "new", "--image=app", "--replicas=100"));
     run.settle();

@@ -241,7 +241,7 @@ single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The 
             new Block.Heading("no-health-check (low)"),
             new Block.Heading("Everyday events"),
             new Block.Heading("Capacity")),
-        report.advice("", id -> "").blocks().stream()
+        report.advice("", _ -> "").blocks().stream()
             .filter(Block.Heading.class::isInstance)
             .toList());
   }
@@ -313,7 +313,7 @@ single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The 
             swarm(ZONED, "service create -d --name a_web app; service create -d --name b_web app"),
             Waiver.parse("no-health-*:a_* has its own", List.of(SwarmRule.values())),
             Waiver.parse("quorum a test swarm", List.of(SwarmRule.values())));
-    Map<String, Object> data = report.advice("", id -> "").data();
+    Map<String, Object> data = report.advice("", _ -> "").data();
 
     assertEquals(List.of("no-health-check:b_web"), ids(report));
     assertEquals(
@@ -343,7 +343,7 @@ single-replica:s | + -p 80:80 --mount source=pages,target=/v,readonly app | The 
 
     assertEquals(List.of("no-replacement:old"), ids(report));
     assertTrue(
-        report.advice("", id -> "").verdict().endsWith("As before: 1. Resolved: update-gap:old."));
+        report.advice("", _ -> "").verdict().endsWith("As before: 1. Resolved: update-gap:old."));
   }
 
   @Tag("slow")

@@ -194,7 +194,7 @@ class ForecastTest {
         new PlannedCommand(
             List.of("stack", "deploy", "-c", "first.yml", "s"),
             new TreeMap<>(),
-            path -> Optional.of(stack.replace("nginx", "redis")));
+            _ -> Optional.of(stack.replace("nginx", "redis")));
 
     assertMentions(
         "assumed: the data of secret s_key is unchanged",

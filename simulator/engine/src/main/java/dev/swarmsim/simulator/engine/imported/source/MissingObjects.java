@@ -183,7 +183,7 @@ final class MissingObjects {
             .findFirst();
     free.ifPresent(network -> all.addNetworks(network.toBuilder().setId(id).setMeta(meta)));
     free.filter(network -> ObjectKind.NETWORK.name(network).equals("host"))
-        .ifPresent(host -> notes.accept(ImportGap.HOST_NETWORK.note()));
+        .ifPresent(_ -> notes.accept(ImportGap.HOST_NETWORK.note()));
     return free.isPresent();
   }
 

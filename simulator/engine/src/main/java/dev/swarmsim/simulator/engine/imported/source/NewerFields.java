@@ -33,7 +33,7 @@ final class NewerFields {
           "Mounts",
           tree.items("Mounts").stream().filter(this::isKnownMount).map(JsonTree::value).toList());
     }
-    fields.replaceAll((key, field) -> readable(field));
+    fields.replaceAll((_, field) -> readable(field));
     return fields;
   }
 

@@ -84,7 +84,7 @@ final class DirectCall {
       return;
     }
     var timer = caller.process().after(timeoutNanos, this::timeOut);
-    var _ = result.whenComplete((message, failure) -> timer.cancel());
+    var _ = result.whenComplete((_, _) -> timer.cancel());
     var _ =
         reply.whenComplete((message, failure) -> travelBack(server, () -> end(message, failure)));
     Daemon manager = listener.get();

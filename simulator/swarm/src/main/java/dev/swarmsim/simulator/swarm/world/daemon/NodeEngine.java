@@ -172,9 +172,9 @@ final class NodeEngine extends LocalEngine {
               lastChange.isDone()
                   ? change.get()
                   : lastChange
-                      .handle((result, failure) -> 0L)
+                      .handle((_, _) -> 0L)
                       .thenCompose(daemon.process()::sleep)
-                      .thenCompose(ended -> change.get());
+                      .thenCompose(_ -> change.get());
           lastChange = done;
           return done;
         });

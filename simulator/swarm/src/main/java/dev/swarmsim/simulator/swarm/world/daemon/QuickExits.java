@@ -27,7 +27,7 @@ final class QuickExits {
         .tasks()
         .of(exited.taskId())
         .filter(container -> daemon.world().nowNanos() - container.startedAtNanos() < LATE_NANOS)
-        .map(container -> LATE_NANOS)
+        .map(_ -> LATE_NANOS)
         .orElse(0L);
   }
 }

@@ -35,7 +35,7 @@ public final class MemberOpener {
 
   /** Opens the first member of a new group. */
   public OpenedMember bootstrap(MemberId id, String group, Member self) {
-    return open(id, group, state -> DurableState.founding(Configuration.of(List.of(self))));
+    return open(id, group, _ -> DurableState.founding(Configuration.of(List.of(self))));
   }
 
   /** Opens a member from its log, which is empty for a member that has just joined. */

@@ -90,7 +90,7 @@ final class JoinClient {
             .after(
                 TIMEOUT_NANOS,
                 () -> join.result().completeExceptionally(EngineErrors.joinTimeout()));
-    var _ = join.result().whenComplete((role, failure) -> timer.cancel());
+    var _ = join.result().whenComplete((_, _) -> timer.cancel());
     attempt(join, 1);
     return join.result();
   }

@@ -189,7 +189,7 @@ public final class SwarmBootstrap {
             ControlRequest.newBuilder()
                 .setGetCluster(ControlRequest.GetCluster.getDefaultInstance()))
         .thenCompose(reply -> submit(merged(reply.getCluster())))
-        .thenApply(reply -> nodeId)
+        .thenApply(_ -> nodeId)
         .exceptionallyCompose(failure -> {
           membership.leaveSwarm();
           return CompletableFuture.failedFuture(settingsError(failure));

@@ -8,7 +8,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface ControlQuota {
   /** Accepts every request. */
-  ControlQuota NONE = (request, store) -> Optional.empty();
+  ControlQuota NONE = (_, _) -> Optional.empty();
 
   /**
    * Returns why a request is rejected; empty to accept it. Must depend only on its arguments.

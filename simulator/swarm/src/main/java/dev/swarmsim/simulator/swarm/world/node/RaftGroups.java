@@ -167,7 +167,7 @@ public final class RaftGroups {
   /** Notes that a machine has a manager of a group, and returns the state of that group. */
   public CommittedState stateFor(String machine, String group) {
     lastGroups.put(machine, group);
-    return states.computeIfAbsent(group, first -> new CommittedState());
+    return states.computeIfAbsent(group, _ -> new CommittedState());
   }
 
   /** Returns the state of the newest group of which some machine still has the data. */

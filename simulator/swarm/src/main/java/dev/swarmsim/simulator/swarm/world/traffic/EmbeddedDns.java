@@ -42,7 +42,7 @@ record EmbeddedDns(Neighbours neighbours) {
         .world()
         .machines()
         .find(name)
-        .filter(machine -> neighbours.hasGateway())
+        .filter(_ -> neighbours.hasGateway())
         .map(machine -> machine.ip().current())
         .stream()
         .toList();

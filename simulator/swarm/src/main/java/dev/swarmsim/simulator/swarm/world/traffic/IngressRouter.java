@@ -39,7 +39,7 @@ public final class IngressRouter {
         .orElseGet(() -> {
           List<Gossip.Known> known = gossip.known(entry);
           return balancers
-              .computeIfAbsent(entry.hostname(), name -> new RoutingMesh())
+              .computeIfAbsent(entry.hostname(), _ -> new RoutingMesh())
               .next(known.stream().map(Gossip.Known::task).toList(), protocol, port)
               .flatMap(
                   task -> known.stream().filter(backend -> backend.task().equals(task)).findFirst())
