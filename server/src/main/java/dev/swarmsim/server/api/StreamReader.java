@@ -1,7 +1,7 @@
 package dev.swarmsim.server.api;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.engine.EngineException;
 import dev.swarmsim.simulator.engine.ExecReader;
 import java.nio.charset.StandardCharsets;

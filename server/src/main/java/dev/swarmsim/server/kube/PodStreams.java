@@ -8,7 +8,7 @@ import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.kube.plane.ApiServerProcess;
 import dev.swarmsim.simulator.kube.plane.StreamProxy;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.swarmsim.server.api;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import dev.swarmsim.server.http.HttpResponse;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;

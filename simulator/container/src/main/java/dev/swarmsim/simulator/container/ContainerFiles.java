@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.scheduler.model.Mount;
 import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.base.archive.FileTrees;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileLayer;
 import dev.swarmsim.simulator.container.files.HostFiles;

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.container;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.container.shell.ScriptCommands;
 import dev.swarmsim.simulator.container.shell.Shell;
 import dev.swarmsim.simulator.container.utility.Utilities;
@@ -94,7 +93,9 @@ final class UnsupportedCommands {
     }
     List<String> words = CommandModel.words(spec);
     if (words.isEmpty()) {
-      return Optional.of(Phrase.DEFAULT_COMMAND.with(spec.getImage()))
+      return Optional.of(
+              "swarmsim runs no images: without a command, %s runs until it is stopped"
+                  .formatted(spec.getImage()))
           .filter(_ -> BASE_IMAGES.contains(ImageName.of(spec.getImage()).repository()));
     }
     // A user who waits for the command sees its gap instead.
@@ -102,7 +103,10 @@ final class UnsupportedCommands {
     boolean unsupported =
         !(fails && (isAwaited(container) || PodLabels.isInPod(spec)))
             && asServer.evaluate(Long.MAX_VALUE).map(Shell::unknown).orElse(true);
-    Phrase phrase = fails ? Phrase.COMMAND_FAILS : Phrase.COMMAND_AS_SERVER;
-    return unsupported ? Optional.of(phrase.with(String.join(" ", words))) : Optional.empty();
+    String effect = fails ? "unsupported commands fail" : "the container runs until it is stopped";
+    String note =
+        "swarmsim runs no images and cannot simulate \"%s\": %s"
+            .formatted(String.join(" ", words), effect);
+    return unsupported ? Optional.of(note) : Optional.empty();
   }
 }

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker;
 
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;
 import dev.swarmsim.simulator.docker.compose.ComposeCommand;
@@ -148,11 +147,11 @@ final class Commands {
   private static int depth(List<String> args) {
     if (args.isEmpty()) {
       throw DockerException.refusal(
-          Phrase.NO_COMMAND.with() + "\n\nRun 'docker --help' for more information");
+          "docker: no command given\n\nRun 'docker --help' for more information");
     }
     String first = args.getFirst();
     if (first.startsWith("-")) {
-      throw DockerException.notSimulated(Phrase.EARLY_FLAGS.with(first));
+      throw DockerException.notSimulated("flags before the command (%s)".formatted(first));
     }
     if (TABLE.containsKey(first)) {
       return named(args);
@@ -174,7 +173,7 @@ final class Commands {
         "\n\nUsage:  docker %s\n\nRun 'docker %s --help' for more information"
             .formatted(group, group);
     if (args.size() < 2) {
-      throw DockerException.refusal(Phrase.GROUP_WITHOUT_COMMAND.with(group) + usage);
+      throw DockerException.refusal("docker: 'docker %s' needs a command".formatted(group) + usage);
     }
     String name = group + " " + args.get(1);
 

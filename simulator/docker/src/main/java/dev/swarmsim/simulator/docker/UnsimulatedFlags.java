@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.docker;
 
-import dev.swarmsim.simulator.base.wording.NameTable;
+import dev.swarmsim.simulator.base.gap.NameTable;
 
 /**
  * Flags of docker 28.2 and Compose 5.5 that are not simulated, so that they are not reported as

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.docker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.docker.command.CommandStreams;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.EngineExecs;

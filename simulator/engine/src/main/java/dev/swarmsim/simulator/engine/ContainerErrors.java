@@ -1,7 +1,5 @@
 package dev.swarmsim.simulator.engine;
 
-import dev.swarmsim.simulator.base.wording.Phrase;
-
 /** dockerd's errors for containers, execs, volumes and images. */
 public final class ContainerErrors {
   private static final int BAD_REQUEST = 400;
@@ -142,7 +140,9 @@ public final class ContainerErrors {
   /** The operation is not simulated for task containers, because the agent would undo it. */
   public static EngineException belongsToTask(Container container, String what) {
     return EngineException.notSimulated(
-        CONFLICT, Phrase.CONTAINER_OF_TASK.with(container.name(), container.task().getId(), what));
+        CONFLICT,
+        "container %s belongs to task %s; swarmsim does not %s it: update its service instead"
+            .formatted(container.name(), container.task().getId(), what));
   }
 
   /** The operation is not simulated. */
@@ -210,6 +210,8 @@ public final class ContainerErrors {
 
   /** A client asks for BuildKit. */
   public static EngineException noBuildKit() {
-    return EngineException.notSimulated(NOT_IMPLEMENTED, Phrase.NO_BUILDKIT.with());
+    return EngineException.notSimulated(
+        NOT_IMPLEMENTED,
+        "swarmsim has only the classic builder: set DOCKER_BUILDKIT=0 and use docker build");
   }
 }

@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.engine.image.Image;
 import dev.swarmsim.simulator.scenario.CpuPlatform;
 import java.util.List;

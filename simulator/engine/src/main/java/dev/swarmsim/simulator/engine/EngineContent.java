@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.engine;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.engine.image.Image;
 import java.util.List;
 import java.util.Map;

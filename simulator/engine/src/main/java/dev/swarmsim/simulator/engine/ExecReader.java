@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.engine;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 
 /** Receives the output and exit code of a process, in virtual time on the simulation thread. */
 public interface ExecReader {

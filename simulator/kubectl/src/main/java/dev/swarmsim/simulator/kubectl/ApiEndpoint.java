@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.kubectl;
 import dev.swarmsim.kubernetes.apiserver.ApiServer;
 import dev.swarmsim.kubernetes.custom.CustomType;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

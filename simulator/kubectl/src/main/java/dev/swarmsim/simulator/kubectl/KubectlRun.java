@@ -6,7 +6,7 @@ import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.patch.MergePatch;
 import dev.swarmsim.kubernetes.schema.ApiKind;
 import dev.swarmsim.kubernetes.schema.ResourceName;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.CommandConsole;
 import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;

@@ -8,7 +8,7 @@ import dev.swarmsim.kubernetes.object.Pods;
 import dev.swarmsim.kubernetes.object.Selector;
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.schema.ApiKind;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.machine.CommandConsole;
 import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import dev.swarmsim.simulator.scenario.commandline.InteractiveCommands;

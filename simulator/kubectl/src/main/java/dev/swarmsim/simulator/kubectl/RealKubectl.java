@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kubectl;
 
-import dev.swarmsim.simulator.base.wording.NameTable;
+import dev.swarmsim.simulator.base.gap.NameTable;
 
 /**
  * The commands and flags of kubectl 1.34 beyond the {@link KubectlTable}. They distinguish a

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.machine;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.scenario.commandline.ContainerLogin;
 import java.util.List;
 import java.util.Map;

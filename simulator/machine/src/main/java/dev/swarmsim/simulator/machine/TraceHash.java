@@ -8,8 +8,8 @@ import java.util.function.Consumer;
  * A rolling hash over all events of a run, in order: deliveries, Raft steps, commits, faults and
  * command output.
  *
- * <p>Equal hashes identify equal runs, across JVMs, locales, time zones and both wires. Only
- * numbers and constant words are hashed, so renaming a class or rewording a message keeps the hash.
+ * <p>Equal hashes identify equal runs, across JVMs, locales, time zones and both wires. No class
+ * name is hashed, so renaming a class keeps the hash. Rewording a command's output changes it.
  */
 public final class TraceHash {
   /** The hash of a trace without records. */

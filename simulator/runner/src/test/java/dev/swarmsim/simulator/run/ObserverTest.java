@@ -66,11 +66,11 @@ class ObserverTest {
         faultEnded 2 436d1aa0
         fileRead 1 e8353c5d
         logged 36 b6759e82
-        recorded 1250 84758944
+        recorded 1250 90a7ef2f
         started 4 010663b1
         stepped 625 45687c9d
         worldChanged 9 1827e9cd
-        all 2542 8416d98a
+        all 2542 5de5890b
         """,
         events.summary());
   }
@@ -97,11 +97,11 @@ class ObserverTest {
         faultBegan 3 edd6783a
         faultEnded 2 436d1aa0
         logged 21 f1f8b7da
-        recorded 732 34d887f8
+        recorded 732 410aede3
         started 1 a9df2602
         stepped 355 1a26693f
         worldChanged 5 25f0cd78
-        all 1490 4936c391
+        all 1490 23057312
         """,
         events.summary());
   }

@@ -141,4 +141,10 @@ public final class FileContent {
       throw new ArchiveException("damaged file content: " + damaged.getMessage(), damaged);
     }
   }
+
+  /** Returns the error for a read of a file whose content is omitted. */
+  public static String whyOmitted(String file) {
+    return "swarmsim kept only the size and digest of %s: the file is large, or a placeholder"
+        .formatted(file);
+  }
 }

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.files;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.container.files;
 
 import dev.swarmsim.simulator.base.archive.FileTrees;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,6 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.base.archive.ArchiveException;
 import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.base.archive.FileTrees;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.container.RegistryProcess;
 import dev.swarmsim.simulator.container.Route;
@@ -118,7 +117,7 @@ public final class ContainerServers {
 
   private static HttpReply reply(int status, Map<String, String> headers, String content) {
     return FileContent.isOmitted(content)
-        ? HttpReply.text(501, Phrase.FILE_OMITTED.with("this file") + "\n")
+        ? HttpReply.text(501, FileContent.whyOmitted("this file") + "\n")
         : new HttpReply(status, headers, ByteString.copyFrom(FileContent.bytes(content)));
   }
 

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.container.local;
 
 import dev.swarmsim.scheduler.model.ContainerSpec;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.base.text.Durations;
-import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.BuildShell;
 import dev.swarmsim.simulator.container.ContainerFiles;
 import dev.swarmsim.simulator.container.ImageStore;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.container.local;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.ContainerFiles;
 import dev.swarmsim.simulator.container.ExecProcess;
 import dev.swarmsim.simulator.container.host.HostContainer;

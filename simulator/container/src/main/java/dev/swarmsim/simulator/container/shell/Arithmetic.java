@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.base.wording.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -38,7 +37,7 @@ final class Arithmetic {
     long value = arithmetic.level(0);
     // The operators ++ and -- would read as two signs.
     if (!arithmetic.peek().isEmpty() || text.matches("(?s).*(\\+\\+|--)\\s*[A-Za-z_].*")) {
-      throw new IllegalArgumentException(Phrase.SHELL_ARITHMETIC.with(text));
+      throw new IllegalArgumentException("not understood: " + text);
     }
     return value;
   }
@@ -49,7 +48,7 @@ final class Arithmetic {
       return token.group(1);
     }
     if (!text.substring(at).isBlank()) {
-      throw new IllegalArgumentException(Phrase.SHELL_ARITHMETIC.with(text));
+      throw new IllegalArgumentException("not understood: " + text);
     }
     return "";
   }
@@ -93,14 +92,14 @@ final class Arithmetic {
 
   private static long divisor(long value) {
     if (value == 0) {
-      throw new IllegalArgumentException(Phrase.SHELL_DIVISION.with());
+      throw new IllegalArgumentException("divided by zero");
     }
     return value;
   }
 
   private long single() {
     if (++depth > WordReader.MAX_NESTING) {
-      throw new IllegalArgumentException(Phrase.SHELL_DEPTH.with());
+      throw new IllegalArgumentException(ShellLine.TOO_DEEP);
     }
     long value = operand();
     depth--;
@@ -116,7 +115,7 @@ final class Arithmetic {
       case "(" -> {
         long value = level(0);
         if (!next().equals(")")) {
-          throw new IllegalArgumentException(Phrase.SHELL_PARENTHESIS.with(text));
+          throw new IllegalArgumentException("unclosed parenthesis in arithmetic: " + text);
         }
         yield value;
       }
@@ -129,7 +128,7 @@ final class Arithmetic {
       return Long.parseLong(token, token.startsWith("0") ? 8 : 10);
     }
     if (!token.matches("[A-Za-z_]\\w*")) {
-      throw new IllegalArgumentException(Phrase.SHELL_ARITHMETIC.with(text));
+      throw new IllegalArgumentException("not understood: " + text);
     }
     String value = variables.apply(token).orElse("");
     return value.isEmpty() ? 0 : Arithmetic.value(value, _ -> Optional.empty());

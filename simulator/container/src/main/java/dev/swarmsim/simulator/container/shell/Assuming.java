@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.base.archive.FileContent;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.tool.Toolset;
 import dev.swarmsim.simulator.engine.imported.HiddenValues;
 import java.util.List;

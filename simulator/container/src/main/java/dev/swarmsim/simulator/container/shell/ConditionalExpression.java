@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.base.wording.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,7 +58,7 @@ final class ConditionalExpression {
       case 1 -> !words.getFirst().isEmpty();
       case 2 -> one(words.get(0), words.get(1), files);
       case 3 -> two(words.get(0), words.get(1), words.get(2));
-      default -> throw new IllegalArgumentException(Phrase.SHELL_TEST.with(words));
+      default -> throw new IllegalArgumentException("not understood: test " + words);
     };
   }
 
@@ -74,7 +73,7 @@ final class ConditionalExpression {
       case "-f" -> files.isFile(operand);
       case "-s" -> files.text(operand).map(text -> !text.isEmpty()).orElse(files.exists(operand));
       case "-d" -> files.isDirectory(operand);
-      default -> throw new IllegalArgumentException(Phrase.SHELL_TEST.with(operator));
+      default -> throw new IllegalArgumentException("not understood: test " + operator);
     };
   }
 
@@ -88,7 +87,7 @@ final class ConditionalExpression {
       case "-le" -> number(left) <= number(right);
       case "-gt" -> number(left) > number(right);
       case "-ge" -> number(left) >= number(right);
-      default -> throw new IllegalArgumentException(Phrase.SHELL_TEST.with(operator));
+      default -> throw new IllegalArgumentException("not understood: test " + operator);
     };
   }
 
@@ -97,7 +96,7 @@ final class ConditionalExpression {
     try {
       return Long.parseLong(digits);
     } catch (NumberFormatException notANumber) {
-      throw new IllegalArgumentException(Phrase.SHELL_NUMBER.with(digits), notANumber);
+      throw new IllegalArgumentException("For input string: \"%s\"".formatted(digits), notANumber);
     }
   }
 }

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.base.archive.FileTrees;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileStore;
 import dev.swarmsim.simulator.container.files.ImageFiles;

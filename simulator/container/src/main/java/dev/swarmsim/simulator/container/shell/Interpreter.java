@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.base.wording.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -119,7 +118,7 @@ final class Interpreter {
 
   private ControlFlow nested(Script.Step step, boolean last) {
     if (nesting == MAX_NESTING) {
-      return shell.reject(Phrase.SHELL_DEPTH.with());
+      return shell.reject(ShellLine.TOO_DEEP);
     }
     int continues = step.endsLine() && step.command() instanceof ShellCommand.Simple ? 0 : 1;
     int follows = last && step.command() instanceof ShellCommand.Simple ? 0 : 1;

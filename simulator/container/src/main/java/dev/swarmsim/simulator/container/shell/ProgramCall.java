@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.base.archive.FileContent;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.tool.RealOptions;
 import dev.swarmsim.simulator.container.tool.ToolOptions;
 import dev.swarmsim.simulator.container.tool.Toolset;

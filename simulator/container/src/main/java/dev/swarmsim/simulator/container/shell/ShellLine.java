@@ -2,8 +2,7 @@ package dev.swarmsim.simulator.container.shell;
 
 import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.base.bounded.GoRegexp;
-import dev.swarmsim.simulator.base.wording.Gap;
-import dev.swarmsim.simulator.base.wording.Phrase;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import dev.swarmsim.simulator.container.tool.NetworkTool;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +20,9 @@ import java.util.function.Supplier;
  * and {@code $(…)} would continue with a result that the real command does not have.
  */
 public final class ShellLine {
+  /** The error for each limit on nesting. */
+  static final String TOO_DEEP = "scripts are nested too deeply";
+
   /** The exit status after Ctrl-C: 128 + SIGINT. */
   public static final int INTERRUPTED = 130;
 
@@ -133,7 +135,7 @@ public final class ShellLine {
       Optional<StdinReader.Pipe> input,
       Output to) {
     if (depth() == MAX_DEPTH) {
-      throw new IllegalArgumentException(Phrase.SHELL_DEPTH.with());
+      throw new IllegalArgumentException(TOO_DEEP);
     }
     var line = new ShellLine(on, state, Optional.of(this), to);
     line.proceed(() -> line.shell.stdin().piped(input, () -> line.shell.run(script)));

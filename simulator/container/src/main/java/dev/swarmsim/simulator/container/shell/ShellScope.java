@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.base.wording.Phrase;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +104,7 @@ final class ShellScope {
    */
   ControlFlow subshell(Supplier<ControlFlow> command) {
     if (depth == MAX_DEPTH) {
-      return shell.reject(Phrase.SHELL_DEPTH.with());
+      return shell.reject(ShellLine.TOO_DEEP);
     }
     ShellState outerState = state;
     Map<String, String> outerPrefixed = prefixed;

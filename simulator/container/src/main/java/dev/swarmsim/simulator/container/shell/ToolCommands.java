@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.base.wording.Gap;
-import dev.swarmsim.simulator.base.wording.Phrase;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.tool.HttpReply;
 import dev.swarmsim.simulator.container.tool.NetworkTool;
@@ -83,7 +82,9 @@ final class ToolCommands {
         case NetworkAccess.Pending pending -> ControlFlow.SUSPENDED;
         case NetworkAccess.NotSimulated external -> {
           shell.assuming().note("the host " + tool.host());
-          yield shell.reject(Phrase.SHELL_INTERNET.with(name, tool.host()));
+          yield shell.reject(
+              "%s: %s is not in the swarm, and swarmsim simulates no internet"
+                  .formatted(name, tool.host()));
         }
       };
     }

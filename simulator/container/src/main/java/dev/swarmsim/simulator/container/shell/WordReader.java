@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.container.shell;
 
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.container.tool.Escapes;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +37,7 @@ final class WordReader {
   /** Parses something one level deeper. */
   <T> T nested(Supplier<T> parser) {
     if (++depth > MAX_NESTING) {
-      throw new IllegalArgumentException(Phrase.SHELL_DEPTH.with());
+      throw new IllegalArgumentException(ShellLine.TOO_DEEP);
     }
     T parsed = parser.get();
     depth--;
@@ -84,7 +83,8 @@ final class WordReader {
 
   /** Returns the error for text that no further line can complete. */
   IllegalArgumentException unexpected() {
-    return new IllegalArgumentException(Phrase.SHELL_SYNTAX.with(at + 1, text.substring(at)));
+    return new IllegalArgumentException(
+        "unsupported shell syntax at character %s: %s".formatted(at + 1, text.substring(at)));
   }
 
   boolean blank() {

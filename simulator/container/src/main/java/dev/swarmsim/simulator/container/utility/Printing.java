@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.container.utility;
 
 import dev.swarmsim.simulator.base.archive.FileContent;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.shell.ChargedText;
 import dev.swarmsim.simulator.container.shell.ProgramCall;
 import dev.swarmsim.simulator.container.tool.Escapes;

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.container.local;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.ContainerLifecycle;
 import dev.swarmsim.simulator.engine.ExecPlan;
 import dev.swarmsim.simulator.engine.ExecReader;

@@ -1,8 +1,8 @@
 package dev.swarmsim.simulator.docker.command;
 
 import dev.swarmsim.scheduler.TieBreak;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.base.time.VirtualClock;
-import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.ImageName;

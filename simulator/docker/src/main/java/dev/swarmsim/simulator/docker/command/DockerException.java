@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.command;
 
-import dev.swarmsim.simulator.base.wording.Gap;
-import dev.swarmsim.simulator.base.wording.Phrase;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.engine.EngineException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +41,7 @@ public final class DockerException extends RuntimeException {
 
   /** Creates the error for a Docker feature that is not simulated, with exit code 125. */
   public static DockerException notSimulated(String what) {
-    return lacking(125, Phrase.NOT_SIMULATED.with(what));
+    return lacking(125, "swarmsim does not simulate " + what);
   }
 
   /** Creates an error whose message says what is not simulated. */

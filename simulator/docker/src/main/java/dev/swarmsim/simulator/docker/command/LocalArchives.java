@@ -4,7 +4,6 @@ import dev.swarmsim.simulator.base.archive.ArchiveBudget;
 import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.base.archive.FileTrees;
 import dev.swarmsim.simulator.base.archive.Tar;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -24,7 +23,10 @@ public final class LocalArchives {
       tree.put(FileTrees.resolve("/", name), content);
       length += content.length();
       if (length > ArchiveBudget.FILES.totalBytes()) {
-        throw DockerException.lacking(1, Phrase.DIRECTORY_TOO_LARGE.with(directory));
+        throw DockerException.lacking(
+            1,
+            "the small files in %s exceed 8 MiB, the limit of swarmsim's docker command; use the real one"
+                .formatted(directory));
       }
     }
     return tree;
@@ -46,7 +48,10 @@ public final class LocalArchives {
       CommandContext context, String path, ArchiveBudget budget) {
     String archive = input(context, path);
     if (FileContent.isOmitted(archive)) {
-      throw DockerException.lacking(1, Phrase.ARCHIVE_TOO_LARGE.with(path));
+      throw DockerException.lacking(
+          1,
+          "%s exceeds 1 MiB, the limit of swarmsim's docker command; use the real one"
+              .formatted(path));
     }
     return Tar.read(archive, budget);
   }

@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.docker.container;
 
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.base.text.json.JsonView;
-import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Subcommand;

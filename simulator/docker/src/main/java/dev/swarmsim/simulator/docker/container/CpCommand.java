@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.container;
 
 import dev.swarmsim.simulator.base.archive.FileTrees;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -59,7 +58,8 @@ final class CpCommand extends Subcommand {
           (arguments().getFirst().isEmpty() ? "source" : "destination") + " can not be empty");
     }
     if (arguments().contains("-")) {
-      throw DockerException.notSimulated(Phrase.STREAMED_ARCHIVE.with());
+      throw DockerException.notSimulated(
+          "archives on the standard input or output of its own docker command");
     }
   }
 

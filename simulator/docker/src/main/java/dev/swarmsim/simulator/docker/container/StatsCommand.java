@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.container;
 
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.docker.command.CommandContext;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import dev.swarmsim.simulator.docker.command.Futures;
@@ -78,7 +77,7 @@ final class StatsCommand extends Subcommand {
   @Override
   public void check() {
     if (!once) {
-      throw DockerException.notSimulated(Phrase.STREAMED_STATS.with());
+      throw DockerException.notSimulated("docker stats without --no-stream");
     }
     LISTING.check(format);
   }

@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.docker.stackfile;
 
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.docker.stackfile.ComposeValue.Mapping;
 import dev.swarmsim.simulator.docker.stackfile.ComposeValue.Scalar;
 import dev.swarmsim.simulator.docker.stackfile.ComposeValue.Sequence;
@@ -62,7 +61,8 @@ final class CloudStackfile {
             .distinct()
             .sorted()
             .collect(Collectors.joining(", "));
-    return Phrase.CLOUD_STACKFILE.with(name)
+    return "%s is a stackfile of Docker Cloud, which was discontinued. swarmsim converts it; docker does not."
+            .formatted(name)
         + "\n\n"
         + (dropped.isEmpty() ? "" : "Ignoring unsupported options: " + dropped + "\n\n");
   }

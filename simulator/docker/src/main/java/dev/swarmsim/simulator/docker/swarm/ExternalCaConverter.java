@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.docker.swarm;
 
 import dev.swarmsim.scheduler.model.ClusterSpec.ExternalCa;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.docker.command.DockerException;
 import picocli.CommandLine.ITypeConverter;
 
@@ -25,7 +24,8 @@ final class ExternalCaConverter implements ITypeConverter<ExternalCa> {
           protocol = true;
         }
         case "url" -> external.setUrl(parts[1]);
-        case "cacert" -> throw DockerException.lacking(1, Phrase.CA_CERTIFICATE.with(parts[1]));
+        case "cacert" ->
+            throw DockerException.lacking(1, "swarmsim does not read certificates: " + parts[1]);
         default -> external.putOptions(parts[0], parts[1]);
       }
     }

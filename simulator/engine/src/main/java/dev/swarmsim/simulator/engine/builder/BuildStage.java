@@ -4,7 +4,6 @@ import dev.swarmsim.scheduler.model.ContainerSpec;
 import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.base.archive.FileTrees;
 import dev.swarmsim.simulator.base.time.VirtualClock;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.engine.EngineContent;
 import dev.swarmsim.simulator.engine.image.Image;
 import dev.swarmsim.simulator.engine.image.ImageConfig;
@@ -154,9 +153,11 @@ final class BuildStage {
                           : printed.text() + "\n"));
           SortedMap<String, String> changes = run.changes(before.files(), result.files());
           if (!result.assumed().isEmpty()) {
-            note(Phrase.BUILD_ASSUMED.with(String.join(", ", result.assumed())));
+            note(
+                "swarmsim does not run %s; assumed to succeed"
+                    .formatted(String.join(", ", result.assumed())));
             if (step.flags().getOrDefault("network", "").equals("none")) {
-              note(Phrase.BUILD_NO_NETWORK.with());
+              note("swarmsim does not check that what it does not run works with --network=none");
             }
             changes.putAll(Layer.unknownFiles(image.id() + run.description() + line));
           }

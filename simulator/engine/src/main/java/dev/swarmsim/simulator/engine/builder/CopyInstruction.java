@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.base.archive.ArchiveException;
 import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.base.archive.FileTrees;
 import dev.swarmsim.simulator.base.archive.Tar;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.engine.image.BaseDirectories;
 import dev.swarmsim.simulator.engine.image.Image;
 import dev.swarmsim.simulator.engine.image.Layer;
@@ -85,9 +84,9 @@ final class CopyInstruction {
 
   private void noteFlag(String name, String value) {
     if (name.equals("chmod")) {
-      notes.add(Phrase.BUILD_MODE.with(value));
+      notes.add("swarmsim keeps no file modes; --chmod=%s has no effect".formatted(value));
     } else if (name.equals("checksum") || name.equals("keep-git-dir")) {
-      notes.add(Phrase.BUILD_REMOTE_FLAG.with(name));
+      notes.add("swarmsim downloads nothing; --%s has no effect".formatted(name));
     }
   }
 
@@ -119,7 +118,9 @@ final class CopyInstruction {
       if (step.keyword() == Instruction.Keyword.COPY) {
         throw failed("source can't be a URL for COPY");
       }
-      placeholder(word.split("\\?", 2)[0], word, Phrase.BUILD_DOWNLOAD);
+      String url = word.split("\\?", 2)[0];
+      placeholder(
+          url, word, "swarmsim does not download %s; the file is a placeholder".formatted(url));
       return;
     }
     String path = FileTrees.resolve("/", word);
@@ -130,7 +131,11 @@ final class CopyInstruction {
     found.forEach(this::copy);
     if (found.isEmpty() && !source.complete()) {
       // What a skipped command would have produced depends on the files that it could read.
-      placeholder(path, path + FileTrees.digest(source.files()), Phrase.BUILD_UNKNOWN_FILE);
+      placeholder(
+          path,
+          path + FileTrees.digest(source.files()),
+          "swarmsim does not know whether %s exists there; the copy is a placeholder"
+              .formatted(path));
     } else if (found.isEmpty() && !PathPattern.hasWildcard(word)) {
       throw failed(
           (source.isContext()
@@ -181,16 +186,18 @@ final class CopyInstruction {
       if (!ARCHIVE.matcher(path).matches()) {
         return false;
       }
-      notes.add(Phrase.BUILD_ARCHIVE.with(path.substring(1)));
+      notes.add(
+          "swarmsim unpacks tar, gzip and bzip2 up to 1 MiB; %s is copied as it is"
+              .formatted(path.substring(1)));
       files.put(FileTrees.resolve(target, FileTrees.name(path)), content);
       files.putAll(Layer.unknownFiles(content));
       return true;
     }
   }
 
-  private void placeholder(String path, String identity, Phrase note) {
+  private void placeholder(String path, String identity, String note) {
     kinds.add("file");
-    notes.add(note.with(path));
+    notes.add(note);
     put(FileTrees.resolve("/", path), FileContent.omitted(0, FileContent.digest(identity)));
     files.putAll(Layer.unknownFiles(identity));
   }

@@ -2,7 +2,6 @@ package dev.swarmsim.simulator.engine.builder;
 
 import dev.swarmsim.simulator.base.archive.FileTrees;
 import dev.swarmsim.simulator.base.time.VirtualClock;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.engine.ContainerErrors;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.ImageName;
@@ -87,7 +86,11 @@ public final class ImageBuild {
   public CompletableFuture<String> run(Consumer<ImageProgress> output) {
     progress = output;
     Dockerfile.otherFrontend(request)
-        .ifPresent(name -> print(BuildStage.noteLine(Phrase.BUILD_FRONTEND.with(name))));
+        .ifPresent(name ->
+            print(
+                BuildStage.noteLine(
+                    "swarmsim does not run the frontend %s; it reads an ordinary Dockerfile"
+                        .formatted(name))));
     CompletableFuture<Void> chain = CompletableFuture.completedFuture(null);
     for (int i = 0; i < steps.size(); i++) {
       int index = i;
@@ -190,7 +193,9 @@ public final class ImageBuild {
         WordExpander.of(step, globalArguments)
             .apply(step.flags().getOrDefault("platform", targetPlatform()));
     if (!Platforms.isNative(platform)) {
-      print(BuildStage.noteLine(Phrase.BUILD_PLATFORM.with(platform)));
+      print(
+          BuildStage.noteLine(
+              "swarmsim has only images for linux/amd64, and uses one in place of " + platform));
     }
     return stageOrImage(name)
         .thenCompose(base -> {

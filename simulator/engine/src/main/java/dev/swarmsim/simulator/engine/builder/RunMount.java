@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.engine.builder;
 
 import dev.swarmsim.simulator.base.archive.FileTrees;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -137,9 +136,16 @@ record RunMount(Type type, SortedMap<String, String> options) {
   Optional<String> note() {
     return switch (type) {
       case BIND, TMPFS -> Optional.empty();
-      case CACHE -> Optional.of(Phrase.BUILD_CACHE.with(option("target")));
-      case SECRET -> Optional.of(Phrase.BUILD_CREDENTIAL.with("secret " + secretName()));
-      case SSH -> Optional.of(Phrase.BUILD_CREDENTIAL.with("an SSH agent"));
+      case CACHE ->
+          Optional.of(
+              "swarmsim keeps no cache mounts; what is written to %s is dropped after this step"
+                  .formatted(option("target")));
+      case SECRET -> Optional.of(notMounted("secret " + secretName()));
+      case SSH -> Optional.of(notMounted("an SSH agent"));
     };
+  }
+
+  private static String notMounted(String credential) {
+    return "swarmsim passes no credentials to a build; %s is not mounted".formatted(credential);
   }
 }

@@ -4,7 +4,6 @@ import dev.swarmsim.simulator.base.archive.FileContent;
 import dev.swarmsim.simulator.base.archive.FileTrees;
 import dev.swarmsim.simulator.base.archive.Tar;
 import dev.swarmsim.simulator.base.time.VirtualClock;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineContent;
 import dev.swarmsim.simulator.engine.EngineException;
@@ -84,7 +83,7 @@ public final class ContainerArchives {
         FileTrees.moved(content.files(container), FileTrees.resolve("/", path), "/" + stat.name());
     files.forEach((name, text) -> {
       if (FileContent.isOmitted(text)) {
-        throw EngineException.notSimulated(501, Phrase.FILE_OMITTED.with(name.substring(1)));
+        throw EngineException.notSimulated(501, FileContent.whyOmitted(name.substring(1)));
       }
     });
     if (stat.isDirectory()) {

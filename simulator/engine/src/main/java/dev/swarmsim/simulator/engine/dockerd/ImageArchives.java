@@ -7,7 +7,6 @@ import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.base.text.json.JsonException;
 import dev.swarmsim.simulator.base.text.json.JsonObject;
 import dev.swarmsim.simulator.base.time.VirtualClock;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.engine.ImageName;
 import dev.swarmsim.simulator.engine.ImageProgress;
@@ -83,7 +82,9 @@ public final class ImageArchives {
   /** Loads the images of an unpacked archive, after verifying their layers. */
   public void load(SortedMap<String, String> files, Consumer<ImageProgress> progress) {
     if (!files.containsKey(MANIFEST)) {
-      throw DaemonErrors.invalid(Phrase.NOT_A_SAVED_IMAGE.with());
+      throw DaemonErrors.invalid(
+          "open manifest.json: no such file or directory; for an archive from docker export, use"
+              + " docker import");
     }
     Consumer<String> out = line -> progress.accept(new ImageProgress.Text(line + "\n"));
     try {
@@ -103,7 +104,7 @@ public final class ImageArchives {
     tags.forEach(ImageBackend::requireTag);
     engine.content().add(image, "");
     if (image.layers().stream().map(Layer::blob).anyMatch(FileContent::isOmitted)) {
-      out.accept(Phrase.LAYERS_OMITTED.with());
+      out.accept("swarmsim keeps only the size and digest of large layers, not their files");
     }
     for (String tag : tags) {
       engine

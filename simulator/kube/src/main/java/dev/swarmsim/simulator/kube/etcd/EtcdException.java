@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.etcd;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import java.util.Optional;
 
 /** An error of etcd or of one of its tools, with the text that the real program prints. */

@@ -2,7 +2,7 @@ package dev.swarmsim.simulator.kube.kubeadm;
 
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.base.wording.NameTable;
+import dev.swarmsim.simulator.base.gap.NameTable;
 import dev.swarmsim.simulator.kube.etcd.EtcdPod;
 import dev.swarmsim.simulator.kube.plane.ElectedProcess;
 import dev.swarmsim.simulator.kube.wire.MessagePort;

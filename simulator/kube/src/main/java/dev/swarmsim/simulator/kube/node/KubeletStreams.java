@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.Route;
 import dev.swarmsim.simulator.container.local.ContainerServers;
 import dev.swarmsim.simulator.container.tool.HttpCall;

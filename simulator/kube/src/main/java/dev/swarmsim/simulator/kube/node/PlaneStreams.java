@@ -3,7 +3,7 @@ package dev.swarmsim.simulator.kube.node;
 import dev.swarmsim.kubernetes.api.Timers;
 import dev.swarmsim.kubernetes.object.Times;
 import dev.swarmsim.kubernetes.object.Tree;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneContainer;
 import dev.swarmsim.simulator.kube.kubeadm.ProgramLog;
 import dev.swarmsim.simulator.machine.CommandClient;

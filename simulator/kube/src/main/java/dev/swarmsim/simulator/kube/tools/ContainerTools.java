@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.tools;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.kube.KubeSoftware;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneContainer;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.tools;
 
-import dev.swarmsim.simulator.base.wording.NameTable;
+import dev.swarmsim.simulator.base.gap.NameTable;
 import dev.swarmsim.simulator.kube.kubeadm.PlaneProgram;
 import java.util.ArrayList;
 import java.util.List;

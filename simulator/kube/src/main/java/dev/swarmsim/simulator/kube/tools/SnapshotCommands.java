@@ -1,9 +1,9 @@
 package dev.swarmsim.simulator.kube.tools;
 
 import dev.swarmsim.kubernetes.etcd.RevisionStore;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.base.text.json.JsonObject;
-import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.kube.etcd.DatabaseCopy;
 import dev.swarmsim.simulator.kube.etcd.EtcdFiles;
 import dev.swarmsim.simulator.kube.etcd.EtcdFlags;

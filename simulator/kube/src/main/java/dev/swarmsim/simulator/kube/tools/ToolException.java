@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.tools;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.kube.tools;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.files.UnixPaths;
 import dev.swarmsim.simulator.machine.CommandConsole;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.run.client;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.docker.DockerCli;
 import dev.swarmsim.simulator.docker.command.CommandStreams;
 import dev.swarmsim.simulator.docker.command.UserFiles;

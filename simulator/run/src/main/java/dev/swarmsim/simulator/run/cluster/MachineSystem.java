@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.run.cluster;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.shell.MachineProgram;
 import dev.swarmsim.simulator.container.tool.ContainerNetwork;
 import java.util.Collection;

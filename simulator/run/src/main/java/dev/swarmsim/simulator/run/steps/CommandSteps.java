@@ -1,13 +1,13 @@
 package dev.swarmsim.simulator.run.steps;
 
-import dev.swarmsim.simulator.base.wording.Gap;
-import dev.swarmsim.simulator.base.wording.Phrase;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.engine.json.HumanDuration;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.run.CommandEnd;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.client.ShellClient;
+import dev.swarmsim.simulator.run.stored.FirstWording;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.commandline.Passwords;
 import java.util.List;
@@ -139,7 +139,7 @@ final class CommandSteps {
             infrastructure.nowNanos(),
             node,
             client.name(),
-            Phrase.hashOfOutput(result.output()) * 31L + result.exitCode());
+            result.output().hashCode() * 31L + result.exitCode());
     step.as().ifPresent(name -> variables.put(name, result.stdout().strip()));
     boolean accepted = step.expectsExit() ? wrongExit(step, result).isEmpty() : verdict.mayFail();
     if (result.exitCode() != 0 && accepted) {
@@ -157,12 +157,12 @@ final class CommandSteps {
     Optional<String> exit = wrongExit(step, result);
     Optional<String> missing =
         step.shows().stream()
-            .filter(text -> !contains(printed, text))
+            .filter(text -> !FirstWording.commandPrinted(printed, text))
             .findFirst()
             .map(text -> "the output does not contain \"%s\": %s".formatted(text, brief(printed)));
     Optional<String> forbidden =
         step.lacks().stream()
-            .filter(text -> contains(printed, text))
+            .filter(text -> FirstWording.commandPrinted(printed, text))
             .findFirst()
             .map(text -> "the output must not contain \"%s\": %s".formatted(text, brief(printed)));
     boolean excused = verdict.mayFail() && exit.isPresent() && !step.expectsExit();
@@ -223,7 +223,7 @@ final class CommandSteps {
       if (result.exitCode() == 0) {
         return Optional.of("expected the error \"" + text + "\", but the command succeeded");
       }
-      if (!contains(printed, text)) {
+      if (!FirstWording.commandPrinted(printed, text)) {
         return Optional.of(
             "expected the error \"%s\", but the output was: %s".formatted(text, brief(printed)));
       }
@@ -236,11 +236,6 @@ final class CommandSteps {
               .formatted(result.exitCode(), expectedExit, brief(printed)));
     }
     return Optional.empty();
-  }
-
-  /** Also matches the first wording of the simulator's own sentences, which scenarios may quote. */
-  static boolean contains(String printed, String text) {
-    return printed.contains(text) || Phrase.inTrace(printed).contains(text);
   }
 
   private static String brief(String printed) {

@@ -1,8 +1,9 @@
 package dev.swarmsim.simulator.run.steps;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.run.cluster.SimCluster;
+import dev.swarmsim.simulator.run.stored.FirstWording;
 import dev.swarmsim.simulator.scenario.Action;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +76,8 @@ final class GapRules {
     // A single word may be only the name of the file or program.
     boolean quotesIt =
         Stream.concat(step.refused().stream(), step.shows().stream())
-            .anyMatch(text -> text.strip().indexOf(' ') > 0 && CommandSteps.contains(shown, text));
+            .anyMatch(
+                text -> text.strip().indexOf(' ') > 0 && FirstWording.commandPrinted(shown, text));
     boolean expectsIt =
         quotesIt || exit == ShellLine.NOT_SIMULATED || (step.isShell() && exit == NOT_FOUND);
     // An expected gap still hides what the real command would have printed.

@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.run.steps;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.scenario.Action;
 import java.util.Comparator;
 import java.util.Map;

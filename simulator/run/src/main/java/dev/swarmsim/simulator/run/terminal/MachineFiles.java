@@ -1,6 +1,6 @@
 package dev.swarmsim.simulator.run.terminal;
 
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.container.files.FileChange;
 import dev.swarmsim.simulator.container.files.FileLayer;
 import dev.swarmsim.simulator.container.files.FileStore;

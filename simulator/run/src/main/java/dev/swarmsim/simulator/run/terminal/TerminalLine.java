@@ -1,7 +1,7 @@
 package dev.swarmsim.simulator.run.terminal;
 
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.base.time.EventQueue;
-import dev.swarmsim.simulator.base.wording.Gap;
 import dev.swarmsim.simulator.container.shell.ScriptCommands;
 import dev.swarmsim.simulator.container.shell.ShellLine;
 import dev.swarmsim.simulator.container.shell.ShellMachine;

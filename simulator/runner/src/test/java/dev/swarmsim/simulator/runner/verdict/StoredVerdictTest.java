@@ -59,6 +59,24 @@ class StoredVerdictTest {
     assertEquals(holds, runSteps("{at: 2s, explain: elections, shows: " + text + "}").held());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'shows: unclosed parenthesis in arithmetic', true",
+    "'shows: a parenthesis is open', true",
+    "'lacks: a parenthesis is open', false",
+    "'shows: a bracket is open', false"
+  })
+  void commandMatchesEitherWording(String claim, boolean holds) throws Exception {
+    String step = "{at: 2s, on: m1, shell: 'sum=\"(1\"; echo $(($sum))', exit: 125, " + claim + "}";
+
+    assertEquals(holds, runSteps(step).held());
+  }
+
+  @Test
+  void commandOutputIsNotReadAsAnExplanation() throws Exception {
+    assertFalse(runSteps("{at: 2s, on: m1, shell: echo control-planes, shows: managers}").held());
+  }
+
   private static Path stored(String file) throws Exception {
     return Path.of(StoredVerdictTest.class.getResource("first-wording/" + file).toURI());
   }

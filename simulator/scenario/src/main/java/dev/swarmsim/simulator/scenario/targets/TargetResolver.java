@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.scenario.targets;
 
 import dev.swarmsim.raft.quorum.QuorumRule;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.scenario.ClusterFacts;
 import dev.swarmsim.simulator.scenario.ClusterWords;
 import dev.swarmsim.simulator.scenario.Target;
@@ -53,8 +52,9 @@ public final class TargetResolver {
                 List.of(
                     facts
                         .nodeOf(worker.task())
-                        .orElseThrow(
-                            () -> none(target, Phrase.TASK_NOT_RUNNING.with(worker.task()))));
+                        .orElseThrow(() ->
+                            none(
+                                target, "%s is not running on any node".formatted(worker.task()))));
             case Target.Labelled labelled -> labelled(labelled);
             case Target.Several several -> several(several);
             case Target.Group group -> group(group);
@@ -69,7 +69,7 @@ public final class TargetResolver {
 
     private List<String> named(Target.Node node) {
       if (!facts.nodes().contains(node.name())) {
-        throw none(node, Phrase.UNKNOWN_NODE.with(String.join(", ", facts.nodes())));
+        throw none(node, "the cluster has " + String.join(", ", facts.nodes()));
       }
       return List.of(node.name());
     }
@@ -79,7 +79,7 @@ public final class TargetResolver {
           filter(
               facts.nodes(), node -> target.value().equals(facts.labels(node).get(target.key())));
       if (found.isEmpty()) {
-        throw none(target, Phrase.NO_LABELLED_NODE.with());
+        throw none(target, "no node has this label");
       }
       return found;
     }
@@ -99,24 +99,24 @@ public final class TargetResolver {
     private List<String> group(Target.Group group) {
       return switch (group) {
         case LEADER -> List.of(leader(group));
-        case FOLLOWERS -> atLeastOne(group, followers(group), Phrase.NO_OTHER_MANAGER_UP);
-        case ONE_FOLLOWER -> draw(group, 1, followers(group), Phrase.NO_OTHER_MANAGER_UP);
-        case ONE -> draw(group, 1, up(facts.nodes()), Phrase.NO_NODE_UP);
-        case A_LIVE_MANAGER -> draw(group, 1, up(facts.managers()), Phrase.NO_MANAGER_UP);
-        case A_LIVE_WORKER -> draw(group, 1, up(facts.workers()), Phrase.NO_WORKER_UP);
-        case MANAGERS -> atLeastOne(group, facts.managers(), Phrase.NO_MANAGERS);
-        case WORKERS -> atLeastOne(group, facts.workers(), Phrase.NO_WORKERS);
+        case FOLLOWERS -> atLeastOne(group, followers(group), "no other manager is up");
+        case ONE_FOLLOWER -> draw(group, 1, followers(group), "no other manager is up");
+        case ONE -> draw(group, 1, up(facts.nodes()), "no node is up");
+        case A_LIVE_MANAGER -> draw(group, 1, up(facts.managers()), "no manager is up");
+        case A_LIVE_WORKER -> draw(group, 1, up(facts.workers()), "no worker is up");
+        case MANAGERS -> atLeastOne(group, facts.managers(), "the swarm has no managers");
+        case WORKERS -> atLeastOne(group, facts.workers(), "the swarm has no workers");
         case MINORITY -> share(group, QuorumRule.MAJORITY.tolerance(facts.managers().size()));
         case MINORITY_THIRD -> share(group, (facts.managers().size() - 1) / 3);
         case MAJORITY -> share(group, QuorumRule.MAJORITY.quorum(facts.managers().size()));
-        case ALL -> atLeastOne(group, facts.nodes(), Phrase.NO_NODES);
+        case ALL -> atLeastOne(group, facts.nodes(), "the cluster has no nodes");
       };
     }
 
     private String leader(Target target) {
       return facts
           .leader()
-          .orElseThrow(() -> none(target, words.sentence(Phrase.NO_LEADER.with())));
+          .orElseThrow(() -> none(target, words.sentence("the swarm has no leader")));
     }
 
     private List<String> followers(Target target) {
@@ -127,20 +127,20 @@ public final class TargetResolver {
     private List<String> share(Target target, int required) {
       int managers = facts.managers().size();
       if (required == 0) {
-        throw none(target, words.sentence(Phrase.NO_MINORITY.with(managers)));
+        throw none(
+            target,
+            words.sentence(
+                "a swarm with %s managers tolerates no manager failure".formatted(managers)));
       }
-      return draw(target, required, up(facts.managers()), Phrase.TOO_FEW_MANAGERS_UP);
+      return draw(target, required, up(facts.managers()), "not enough managers are up");
     }
 
-    private List<String> draw(Target target, int required, List<String> from, Phrase reason) {
+    private List<String> draw(Target target, int required, List<String> from, String reason) {
       List<String> left = new ArrayList<>(filter(from, node -> !chosen.contains(node)));
       if (left.size() < required) {
-        String missing =
-            chosen.isEmpty()
-                ? words.sentence(reason.with())
-                : Phrase.TOO_FEW_BESIDE.with(
-                    words.sentence(reason.with()), String.join(", ", chosen));
-        throw none(target, Phrase.TOO_FEW.with(missing, left.size(), required));
+        String beside = chosen.isEmpty() ? "" : " beside " + String.join(", ", chosen);
+        String missing = words.sentence(reason) + beside;
+        throw none(target, "%s (%s of %s needed)".formatted(missing, left.size(), required));
       }
       var drawn = new ArrayList<String>();
       for (int i = 0; i < required; i++) {
@@ -153,9 +153,9 @@ public final class TargetResolver {
       return filter(nodes, facts::up);
     }
 
-    private List<String> atLeastOne(Target target, List<String> nodes, Phrase reason) {
+    private List<String> atLeastOne(Target target, List<String> nodes, String reason) {
       if (nodes.isEmpty()) {
-        throw none(target, words.sentence(reason.with()));
+        throw none(target, words.sentence(reason));
       }
       return nodes;
     }

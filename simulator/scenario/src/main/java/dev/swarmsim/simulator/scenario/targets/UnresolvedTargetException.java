@@ -1,6 +1,5 @@
 package dev.swarmsim.simulator.scenario.targets;
 
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.scenario.Target;
 
 /** Thrown if a target currently matches no node; the message gives the reason. No stack trace. */
@@ -8,6 +7,6 @@ public final class UnresolvedTargetException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public UnresolvedTargetException(Target target, String reason) {
-    super(Phrase.NO_TARGET.with(target, reason), null, true, false);
+    super("\"%s\" currently matches no node: %s".formatted(target, reason), null, true, false);
   }
 }

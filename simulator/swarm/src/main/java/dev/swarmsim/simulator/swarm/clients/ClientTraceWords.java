@@ -5,8 +5,8 @@ import dev.swarmsim.simulator.run.history.ObjectModel;
 import java.util.Optional;
 
 /**
- * Fixed words that represent client operations in the trace hash. Stored traces depend on them, so
- * they must not change with class names or display texts.
+ * Fixed words that represent client operations in the trace hash, so that it does not change with
+ * class names. An error counts with its text.
  */
 final class ClientTraceWords {
   private ClientTraceWords() {}

@@ -1,7 +1,6 @@
 package dev.swarmsim.simulator.swarm.clients;
 
 import dev.swarmsim.scheduler.model.ControlRequest;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.run.history.ClientOperation;
 import dev.swarmsim.simulator.run.history.ClientOperation.Judged;
 import dev.swarmsim.simulator.run.history.ClientOperation.Outcome;
@@ -98,14 +97,13 @@ final class PendingOperation {
           entry.ifPresentOrElse(
               this::replace,
               () -> write(new ObjectModel.Create(value), Registers.create(key, value)));
-      case CAS ->
-          entry.ifPresentOrElse(this::replace, () -> giveUp(Phrase.NOTHING_TO_REPLACE.with()));
+      case CAS -> entry.ifPresentOrElse(this::replace, () -> giveUp("there is nothing to replace"));
       case REMOVE ->
           entry.ifPresentOrElse(
               there ->
                   write(
                       new ObjectModel.Remove(there.held().initialValue()), Registers.remove(there)),
-              () -> giveUp(Phrase.NOTHING_TO_REMOVE.with()));
+              () -> giveUp("there is nothing to remove"));
     }
   }
 
@@ -189,8 +187,7 @@ final class PendingOperation {
   }
 
   private void ended(Outcome outcome, String text, Optional<ObjectModel.Response> response) {
-    client.ended(
-        toRecord(outcome, text, response), ClientTraceWords.detail(call, Phrase.inTrace(text)));
+    client.ended(toRecord(outcome, text, response), ClientTraceWords.detail(call, text));
   }
 
   /** Returns the result to report if the run ends first. */

@@ -3,7 +3,6 @@ package dev.swarmsim.simulator.swarm.clients;
 import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.simulator.base.time.EventQueue;
-import dev.swarmsim.simulator.base.wording.Phrase;
 import dev.swarmsim.simulator.engine.Engine;
 import dev.swarmsim.simulator.scenario.ClientsPlan;
 import dev.swarmsim.simulator.scenario.targets.TargetResolver;
@@ -50,7 +49,8 @@ final class RequestSender {
       return;
     }
     if (engine.isEmpty()) {
-      then.accept(new RequestResult.Unavailable(Phrase.ENGINE_DOWN.with(lastNode)));
+      then.accept(
+          new RequestResult.Unavailable("the Engine on %s does not answer".formatted(lastNode)));
       return;
     }
     new Call(then).start(engine.get().control(request));
@@ -74,8 +74,10 @@ final class RequestSender {
                   () ->
                       complete(
                           new RequestResult.Unknown(
-                              Phrase.NO_REPLY.with(
-                                  lastNode, TimeUnit.NANOSECONDS.toMillis(plan.timeoutNanos())))));
+                              "no response from %s within %s ms"
+                                  .formatted(
+                                      lastNode,
+                                      TimeUnit.NANOSECONDS.toMillis(plan.timeoutNanos())))));
       var _ =
           response.whenComplete((reply, failure) -> {
             timeout.cancel();

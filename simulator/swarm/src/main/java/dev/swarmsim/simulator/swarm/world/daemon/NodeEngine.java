@@ -4,7 +4,7 @@ import dev.swarmsim.scheduler.model.ControlReply;
 import dev.swarmsim.scheduler.model.ControlRequest;
 import dev.swarmsim.scheduler.model.NodeSpec;
 import dev.swarmsim.scheduler.model.Task;
-import dev.swarmsim.simulator.base.wording.Gap;
+import dev.swarmsim.simulator.base.gap.Gap;
 import dev.swarmsim.simulator.check.ControlCall;
 import dev.swarmsim.simulator.container.host.HostContainer;
 import dev.swarmsim.simulator.container.local.EngineHost;

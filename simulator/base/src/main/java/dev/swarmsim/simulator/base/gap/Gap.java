@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.base.wording;
+package dev.swarmsim.simulator.base.gap;
 
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package dev.swarmsim.simulator.base.wording;
+package dev.swarmsim.simulator.base.gap;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * A resource that lists the real flags or subcommands of programs, read on first use. The list
- * distinguishes a real but unsimulated name (a {@link Gap}) from a typo. A row has the form {@code
+ * distinguishes a real but unsimulated name (a {@code Gap}) from a typo. A row has the form {@code
  * KEY, KEY: NAME NAME}, and the rows of a key add up. A line that begins with {@code #} is a
  * comment.
  */
