@@ -146,7 +146,7 @@ public final class SwarmCluster implements SimCluster {
         setup.machines(),
         setup.wire(),
         new ScenarioWorkload(new ScenarioBehaviours(scenario.containers()), SwarmFile.of(scenario)),
-        setup.settings().members()::make,
+        setup.settings().members(),
         loops);
   }
 

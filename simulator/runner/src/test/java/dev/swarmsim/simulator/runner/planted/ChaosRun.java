@@ -68,7 +68,7 @@ final class ChaosRun {
             .network(new NetworkModel(plan.delay(), plan.wire()))
             .expect(Expectations.ofChecks(named))
             .build();
-    this.stage = WorldStage.forRun(scenario, RunOptions.DEFAULT.withMembers(members::make));
+    this.stage = WorldStage.forRun(scenario, RunOptions.DEFAULT.withMembers(members));
     this.world = SwarmCluster.of(stage.cluster()).world();
     world
         .infrastructure()

@@ -123,7 +123,7 @@ class ShrinkPlantedBugsTest {
     assertShrinks(
         "leader-completeness",
         ChaosScenario.draw(7, 5, QuorumRule.MAJORITY),
-        RunOptions.DEFAULT.withMembers(BrokenMembers.votingForStaleLogs()::make));
+        RunOptions.DEFAULT.withMembers(BrokenMembers.votingForStaleLogs()));
   }
 
   @Test
