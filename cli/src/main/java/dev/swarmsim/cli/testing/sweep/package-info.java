@@ -1,6 +1,6 @@
 /**
  * The command {@code sweep}, and the processes of the program that it tests. The search itself is
- * in the server's package {@code sweep}.
+ * in the module {@code sweep}.
  *
  * <p>Start at {@code ExternalProgram}, which starts a {@code ProcessTree}. {@code
  * ProgramEnvironment} provides its variables, with {@code FreePorts} and a {@code TrialHome}.
