@@ -211,13 +211,12 @@ class KeptValuesTest {
         ScenarioRunner.reader().read("kept", text), text, RunOptions.DEFAULT.withSeed(seed));
   }
 
-  private static void assertNothingIsStale(
-      ScenarioSpec scenario, String text, RunOptions settings) {
-    var kept = new Observers(scenario, settings, false);
-    var fresh = new Observers(scenario, settings, true);
+  private static void assertNothingIsStale(ScenarioSpec scenario, String text, RunOptions options) {
+    var kept = new Observers(scenario, options, false);
+    var fresh = new Observers(scenario, options, true);
 
     assertIterableEquals(fresh.lines, kept.lines);
-    assertFactsAreFresh(ScenarioRun.open(scenario, settings), List.copyOf(kept.workloads), text);
+    assertFactsAreFresh(ScenarioRun.open(scenario, options), List.copyOf(kept.workloads), text);
   }
 
   private static void assertFactsAreFresh(ScenarioRun run, List<String> workloads, String text) {
@@ -286,7 +285,7 @@ class KeptValuesTest {
 
     private SimCluster cluster;
 
-    Observers(ScenarioSpec scenario, RunOptions settings, boolean discards) {
+    Observers(ScenarioSpec scenario, RunOptions options, boolean discards) {
       var log = new StatusLog((nanos, line) -> lines.add(nanos + " " + line));
       var recorder = new DiagramRecorder(0);
       recorder.listen(
@@ -296,7 +295,7 @@ class KeptValuesTest {
               workloads.add((String) service.get("name"));
             }
           });
-      RunOptions first = discards ? settings.watchedBy(this) : settings;
+      RunOptions first = discards ? options.watchedBy(this) : options;
       lines.add(ScenarioRunner.run(scenario, first.watchedBy(log).watchedBy(recorder)).traceHash());
       log.end();
       for (Object row : (List<?>) ((Map<?, ?>) Json.parse(recorder.json())).get("rows")) {

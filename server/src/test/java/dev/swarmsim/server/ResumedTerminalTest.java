@@ -191,14 +191,14 @@ class ResumedTerminalTest {
         seed, 3600 * Times.SECOND, 0, false, ServedSwarm.BUILD, TEXT, kubernetes);
   }
 
-  private SessionWorld open(SessionHeader header, RunOptions settings, Journal to)
+  private SessionWorld open(SessionHeader header, RunOptions options, Journal to)
       throws ScenarioException {
     ScenarioSpec scenario = ServedSwarm.reader().read("kube.yaml", TEXT);
     worlds.add(
         SessionWorld.open(
             header,
             scenario,
-            settings,
+            options,
             EngineServer.handlers(scenario.cluster(), ServedSwarm.reader()),
             to,
             true,

@@ -50,7 +50,7 @@ final class TestRecording implements Observer {
     if (!options.members().equals(RunOptions.DEFAULT.members())) {
       omit("the test's own Raft members");
     }
-    if (!options.options().isEmpty()) {
+    if (!options.clusterOptions().isEmpty()) {
       omit("the test's own checks or control loops");
     }
   }

@@ -83,15 +83,15 @@ public final class BatchRunner {
   private static String run(List<String> words, boolean traced) throws ScenarioException {
     var lines = new ArrayList<String>();
     var drawing = new DiagramRecorder(0);
-    RunOptions settings =
+    RunOptions options =
         RunOptions.DEFAULT
             .watchedBy(drawing)
             .loggedTo(line -> lines.add(line.timeNanos() + " " + line.node() + " " + line.text()));
     if (words.size() > 2) {
-      settings = settings.withSeed(Long.parseLong(words.get(2)));
+      options = options.withSeed(Long.parseLong(words.get(2)));
     }
     RunResult result =
-        ScenarioRunner.run(parse(words.get(1)), traced ? settings.withTrace(lines::add) : settings);
+        ScenarioRunner.run(parse(words.get(1)), traced ? options.withTrace(lines::add) : options);
     result
         .checks()
         .forEach(check ->

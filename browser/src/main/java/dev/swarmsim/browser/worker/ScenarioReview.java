@@ -23,10 +23,10 @@ final class ScenarioReview {
 
   private static final String FILE = "scenario";
 
-  private final ScenarioReader parser;
+  private final ScenarioReader reader;
 
-  ScenarioReview(ScenarioReader parser) {
-    this.parser = parser;
+  ScenarioReview(ScenarioReader reader) {
+    this.reader = reader;
   }
 
   /**
@@ -36,7 +36,7 @@ final class ScenarioReview {
    */
   ScenarioSpec requireRunnable(String file, String text) {
     try {
-      ScenarioSpec scenario = parser.read(file, text);
+      ScenarioSpec scenario = reader.read(file, text);
       int machines = ScenarioGenerator.concrete(scenario, scenario.seed()).cluster().names().size();
       if (machines > MAX_MACHINES) {
         throw new IllegalArgumentException(
@@ -52,7 +52,7 @@ final class ScenarioReview {
   /** Returns the parser's errors as JSON. */
   List<Map<String, Object>> problems(String text) {
     try {
-      parser.read(FILE, text);
+      reader.read(FILE, text);
       return List.of();
     } catch (ScenarioException invalid) {
       return invalid.problems().stream().map(ScenarioReview::json).toList();

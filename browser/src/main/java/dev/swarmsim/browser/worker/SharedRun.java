@@ -55,7 +55,7 @@ record SharedRun(
 
   /** Shares all input of a session, also that after the link's time. */
   static SharedRun ofSession(
-      Consumer<Journal> replay, long atNanos, boolean withSecrets, ScenarioReader parser) {
+      Consumer<Journal> replay, long atNanos, boolean withSecrets, ScenarioReader reader) {
     var seen = new EventDigest(atNanos);
     var session = new SessionScenario();
     replay.accept(
@@ -76,10 +76,10 @@ record SharedRun(
             return session.called(stage, endpoint, request);
           }
         });
-    SavedScenario saved = session.saveExactly(parser, withSecrets);
+    SavedScenario saved = session.saveExactly(reader, withSecrets);
 
     var played = new EventDigest(atNanos);
-    SharedRun run = play(saved.text(), played, new ScenarioReview(parser));
+    SharedRun run = play(saved.text(), played, new ScenarioReview(reader));
     var notes = new ArrayList<>(saved.notes());
     if (played.hash != seen.hash) {
       notes.add(

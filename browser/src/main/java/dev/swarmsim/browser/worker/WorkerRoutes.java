@@ -44,18 +44,18 @@ final class WorkerRoutes implements HttpHandler {
   private final SessionRoutes shared;
   private final Branches branches;
   private final LessonPickerRoutes lessons;
-  private final ScenarioReader parser;
+  private final ScenarioReader reader;
   private final ScenarioReview review;
 
   /** The texts of the open scenarios. A branch has the header of its parent. */
   private final IdentityHashMap<SessionHeader, String> sources = new IdentityHashMap<>();
 
-  WorkerRoutes(SessionWorld main, ScenarioReader parser) {
+  WorkerRoutes(SessionWorld main, ScenarioReader reader) {
     this.shared = new SessionRoutes(main, "swarmsim");
     this.branches = main.branches();
     this.lessons = new LessonPickerRoutes(branches, true);
-    this.parser = parser;
-    this.review = new ScenarioReview(parser);
+    this.reader = reader;
+    this.review = new ScenarioReview(reader);
   }
 
   @Override
@@ -130,7 +130,7 @@ final class WorkerRoutes implements HttpHandler {
     return world
         .replay()
         .thenApplyAsync(
-            replay -> SharedRun.ofSession(replay, atNanos, request.flag("secrets"), parser),
+            replay -> SharedRun.ofSession(replay, atNanos, request.flag("secrets"), reader),
             branches::runInBackground);
   }
 

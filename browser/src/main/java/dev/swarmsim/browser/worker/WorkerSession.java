@@ -36,18 +36,18 @@ public final class WorkerSession {
    */
   public WorkerSession(String scenarioText, LongSupplier clock) throws ScenarioException {
     this.host = new TimerHost(clock);
-    ScenarioReader parser = ScenarioRunner.reader();
-    ScenarioSpec scenario = parser.read("the main cluster", scenarioText);
+    ScenarioReader reader = ScenarioRunner.reader();
+    ScenarioSpec scenario = reader.read("the main cluster", scenarioText);
     SessionWorld main =
         SessionWorld.open(
             new SessionHeader(scenario.seed(), 0, 1, false, UNRECORDED, scenarioText),
             scenario,
             RunOptions.DEFAULT,
-            (live, _) -> new SimulationControlApi(live, scenario.cluster(), parser),
+            (live, _) -> new SimulationControlApi(live, scenario.cluster(), reader),
             Journal.NONE,
             true,
             host);
-    this.routes = new WorkerRoutes(main, parser);
+    this.routes = new WorkerRoutes(main, reader);
     main.live().start(clock);
   }
 

@@ -32,7 +32,7 @@ public final class LessonPickerRoutes implements HttpHandler {
 
   private final Branches branches;
   private final boolean takesFiles;
-  private final ScenarioReader parser = ScenarioRunner.reader();
+  private final ScenarioReader reader = ScenarioRunner.reader();
 
   /** The shipped lessons, read once for all sessions of a class. */
   private static final class Shipped {
@@ -78,8 +78,8 @@ public final class LessonPickerRoutes implements HttpHandler {
   private Optional<Lesson> lesson(HttpRequest request) {
     try {
       return takesFiles && !request.body().isEmpty()
-          ? Optional.of(LessonReader.read("the lesson", request.body(), parser))
-          : LessonLibrary.script(request.parameter("name").orElse(""), parser);
+          ? Optional.of(LessonReader.read("the lesson", request.body(), reader))
+          : LessonLibrary.script(request.parameter("name").orElse(""), reader);
     } catch (ScenarioException invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
@@ -107,7 +107,7 @@ public final class LessonPickerRoutes implements HttpHandler {
             lesson.name(),
             lesson.scenario(),
             Optional.empty(),
-            (live, _) -> new SimulationControlApi(live, lesson.scenario().cluster(), parser),
+            (live, _) -> new SimulationControlApi(live, lesson.scenario().cluster(), reader),
             world ->
                 moves.ifPresentOrElse(
                     made -> LessonSessions.resume(world, lesson, made),

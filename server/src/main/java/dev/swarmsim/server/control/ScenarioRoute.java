@@ -30,7 +30,7 @@ final class ScenarioRoute implements HttpHandler {
   private static final String LABEL = "Scenario ";
 
   private final Branches branches;
-  private final ScenarioReader parser = ScenarioRunner.reader();
+  private final ScenarioReader reader = ScenarioRunner.reader();
 
   /** Whether the session's clusters have the time to boot before their clocks start. */
   private final boolean startsAfterBoot;
@@ -72,12 +72,12 @@ final class ScenarioRoute implements HttpHandler {
   private synchronized HttpResponse save(Consumer<Journal> replay, boolean withSecrets) {
     var scenario = new SessionScenario();
     replay.accept(scenario);
-    return HttpResponse.text(200, scenario.save(parser, withSecrets).text());
+    return HttpResponse.text(200, scenario.save(reader, withSecrets).text());
   }
 
   private synchronized HttpResponse open(HttpRequest request) {
     try {
-      ScenarioSpec file = parser.read(request.parameter("file").orElse("scenario"), request.body());
+      ScenarioSpec file = reader.read(request.parameter("file").orElse("scenario"), request.body());
       return play(PlayedScenario.of(file, startsAfterBoot), isTrue(request, "paused"));
     } catch (ScenarioException invalid) {
       return HttpResponse.text(
@@ -103,7 +103,7 @@ final class ScenarioRoute implements HttpHandler {
             LABEL + played.name(),
             played,
             Optional.of(file.beginsNanos()),
-            (live, _) -> new SimulationControlApi(live, played.cluster(), parser),
+            (live, _) -> new SimulationControlApi(live, played.cluster(), reader),
             world -> {
               if (paused) {
                 world.pauseBeforeStart();

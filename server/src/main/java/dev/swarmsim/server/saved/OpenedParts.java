@@ -44,7 +44,7 @@ final class OpenedParts {
       ScenarioSpec saved,
       ScenarioSpec opened,
       StageHistory history,
-      ScenarioReader parser,
+      ScenarioReader reader,
       List<String> notes) {
     var parts = new OpenedParts(saved, opened, history);
     for (int i = 0; i < opened.steps().size(); i++) {
@@ -52,7 +52,7 @@ final class OpenedParts {
       parts.restore(step, step.id().orElse("step " + (i + 1)));
     }
     ScenarioSpec whole = parts.scenario(saved);
-    Optional<String> problem = ScenarioWriter.problem(whole, parser);
+    Optional<String> problem = ScenarioWriter.problem(whole, reader);
     if (problem.isPresent()) {
       notes.add(
           "left out: the expectations and later steps of the opened scenario, because "

@@ -34,7 +34,7 @@ final class RepeatedValues {
   }
 
   /** Finds the repeated values, and runs the scenario to test which of them can be hidden. */
-  void choose(ScenarioSpec scenario, StageHistory session, ScenarioReader parser) {
+  void choose(ScenarioSpec scenario, StageHistory session, ScenarioReader reader) {
     var texts = new StringJoiner("\n");
     rewrite(
         scenario,
@@ -51,9 +51,9 @@ final class RepeatedValues {
       }
     }
     if (!candidates.isEmpty()) {
-      var before = new ScenarioTrial(scenario, session, parser);
+      var before = new ScenarioTrial(scenario, session, reader);
       Bisection.choose(
-          candidates, replaced, () -> isNoWorse(hide(scenario), before, session, parser));
+          candidates, replaced, () -> isNoWorse(hide(scenario), before, session, reader));
       candidates.removeAll(replaced);
       needed.addAll(candidates);
     }
@@ -64,9 +64,9 @@ final class RepeatedValues {
   }
 
   private static boolean isNoWorse(
-      ScenarioSpec changed, ScenarioTrial before, StageHistory session, ScenarioReader parser) {
+      ScenarioSpec changed, ScenarioTrial before, StageHistory session, ScenarioReader reader) {
     try {
-      return new ScenarioTrial(changed, session, parser).failures() <= before.failures();
+      return new ScenarioTrial(changed, session, reader).failures() <= before.failures();
     } catch (IllegalArgumentException invalid) {
       return false;
     }

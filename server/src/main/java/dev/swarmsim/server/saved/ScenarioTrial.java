@@ -42,13 +42,13 @@ final class ScenarioTrial {
   /**
    * @param steps a scenario without expectations, which ends when the session does
    */
-  ScenarioTrial(ScenarioSpec steps, StageHistory session, ScenarioReader parser) {
+  ScenarioTrial(ScenarioSpec steps, StageHistory session, ScenarioReader reader) {
     this.session = session;
     long endNanos = steps.endsNanos();
     ScenarioSpec draft = steps.but().expect(SeenExpectations.of(session, steps, endNanos)).build();
     draft = draft.but().endsNanos(Math.max(endNanos, draft.standardEndNanos())).build();
     try {
-      scenario = parser.read("the saved scenario", ScenarioWriter.write(draft));
+      scenario = reader.read("the saved scenario", ScenarioWriter.write(draft));
     } catch (ScenarioException invalid) {
       throw new IllegalArgumentException(
           "cannot save the session as a scenario: " + invalid.problems().getFirst().message(),

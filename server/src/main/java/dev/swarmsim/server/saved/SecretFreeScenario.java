@@ -38,17 +38,17 @@ public final class SecretFreeScenario {
   /** Why there is no such scenario, as a clause. */
   public static final String IMPOSSIBLE = "the failure depends on the value of a secret";
 
-  private final ScenarioReader parser = ScenarioRunner.reader().ofChoicesMade();
-  private final RunOptions settings;
+  private final ScenarioReader reader = ScenarioRunner.reader().ofChoicesMade();
+  private final RunOptions options;
   private final String text;
   private final RecordingSecrets found = new RecordingSecrets();
   private final RunResult original;
 
-  private SecretFreeScenario(ScenarioSpec scenario, RunOptions settings) {
-    this.settings = settings;
+  private SecretFreeScenario(ScenarioSpec scenario, RunOptions options) {
+    this.options = options;
     this.text = ScenarioWriter.write(withoutImportedValues(scenario));
     found.scenario(text);
-    this.original = watch(scenario, settings, found);
+    this.original = watch(scenario, options, found);
   }
 
   /**
@@ -57,7 +57,7 @@ public final class SecretFreeScenario {
    * @param scenario with all its files inline; it is returned itself if it has no secrets
    * @return empty if the run takes another course without them
    */
-  public static Optional<ScenarioSpec> of(ScenarioSpec scenario, RunOptions settings) {
+  public static Optional<ScenarioSpec> of(ScenarioSpec scenario, RunOptions options) {
     boolean hasValues = !withoutImportedValues(scenario).cluster().equals(scenario.cluster());
     String text = ScenarioWriter.write(scenario);
     boolean hasScripts = text.contains(ScenarioCatalogue.SHELL + ": ");
@@ -65,7 +65,7 @@ public final class SecretFreeScenario {
       return Optional.of(scenario);
     }
 
-    var search = new SecretFreeScenario(scenario, settings);
+    var search = new SecretFreeScenario(scenario, options);
     return hasValues || !search.found.all().placeholders().isEmpty()
         ? search.choose()
         : Optional.of(scenario);
@@ -106,8 +106,8 @@ public final class SecretFreeScenario {
   }
 
   private static RunResult watch(
-      ScenarioSpec scenario, RunOptions settings, RecordingSecrets secrets) {
-    ScenarioRun run = ScenarioRun.open(scenario, settings);
+      ScenarioSpec scenario, RunOptions options, RecordingSecrets secrets) {
+    ScenarioRun run = ScenarioRun.open(scenario, options);
     secrets.watch(run.stage());
     return run.finish();
   }
@@ -146,15 +146,15 @@ public final class SecretFreeScenario {
 
     try {
       ScenarioSpec hidden =
-          parser.read(
+          reader.read(
               "scenario",
               new YamlValues(stated)
                   .rewrite((key, value) ->
                       key.matches("name|orchestrator|imported") ? value : repeated.in(value)));
-      RunResult result = ScenarioRunner.run(hidden, settings);
+      RunResult result = ScenarioRunner.run(hidden, options);
       ScenarioSpec relaxed = withoutExpectationsOnValues(hidden, result);
       if (!relaxed.steps().equals(hidden.steps())) {
-        result = ScenarioRunner.run(relaxed, settings);
+        result = ScenarioRunner.run(relaxed, options);
       }
       return endsAlike(result, secrets.all()) ? Optional.of(relaxed) : Optional.empty();
     } catch (ScenarioException invalid) {

@@ -151,11 +151,11 @@ public final class SessionScenario implements Journal {
    *
    * @param withSecrets whether to keep secrets, passwords and the private values of real clients
    */
-  public SavedScenario save(ScenarioReader parser, boolean withSecrets) {
-    return save(parser, withSecrets, true);
+  public SavedScenario save(ScenarioReader reader, boolean withSecrets) {
+    return save(reader, withSecrets, true);
   }
 
-  private SavedScenario save(ScenarioReader parser, boolean withSecrets, boolean rounds) {
+  private SavedScenario save(ScenarioReader reader, boolean withSecrets, boolean rounds) {
     if (world.live().exercise().isPresent()) {
       return saveAnswer();
     }
@@ -166,21 +166,21 @@ public final class SessionScenario implements Journal {
         new SessionSteps(
             history,
             setup(withSecrets || !masksClients),
-            parser,
+            reader,
             withSecrets ? Optional.empty() : Optional.of(secrets),
             omissions);
     var repeated =
         new RepeatedValues(
             secrets.hiddenIn(withSecrets ? "" : ScenarioWriter.write(steps.exact())));
-    repeated.choose(steps.exact(), history, parser);
+    repeated.choose(steps.exact(), history, reader);
     Set<ScenarioSpec> drafts = rounds ? steps.roundings() : Set.of(steps.exact());
-    ScenarioTrial best = closestTrial(drafts.stream().map(repeated::hide).toList(), parser);
+    ScenarioTrial best = closestTrial(drafts.stream().map(repeated::hide).toList(), reader);
     var notes = new ArrayList<>(omissions.notes());
     notes.replaceAll(repeated::hideInNote);
     best.differences().forEach(difference -> notes.add("differs: " + difference));
     ScenarioSpec saved = best.scenario();
     if (keepsOpened) {
-      saved = OpenedParts.addTo(saved, world.scenario(), history, parser, notes);
+      saved = OpenedParts.addTo(saved, world.scenario(), history, reader, notes);
     }
     if (rounds && best.passesWithoutFaults()) {
       notes.add("note: " + UNTESTED);
@@ -281,15 +281,15 @@ public final class SessionScenario implements Journal {
    * Like {@link #save}, but the times are not rounded, so that a run has the same events. An opened
    * scenario keeps its {@link OpenedParts}.
    */
-  public SavedScenario saveExactly(ScenarioReader parser, boolean withSecrets) {
-    return save(parser, withSecrets, false);
+  public SavedScenario saveExactly(ScenarioReader reader, boolean withSecrets) {
+    return save(reader, withSecrets, false);
   }
 
   /** Returns the trial with the roundest times that keep the outcome, or else the closest one. */
-  private ScenarioTrial closestTrial(List<ScenarioSpec> roundings, ScenarioReader parser) {
+  private ScenarioTrial closestTrial(List<ScenarioSpec> roundings, ScenarioReader reader) {
     var trials = new ArrayList<ScenarioTrial>();
     for (ScenarioSpec rounded : roundings) {
-      trials.add(new ScenarioTrial(rounded, history, parser));
+      trials.add(new ScenarioTrial(rounded, history, reader));
       if (trials.getLast().differences().isEmpty()) {
         break;
       }

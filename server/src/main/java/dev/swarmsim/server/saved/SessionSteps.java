@@ -44,7 +44,7 @@ final class SessionSteps {
 
   private final StageHistory history;
   private final ScenarioSpec setup;
-  private final ScenarioReader parser;
+  private final ScenarioReader reader;
   private final Optional<SecretValues> secrets;
   private final Omissions omissions;
   private final StepLines lines;
@@ -54,12 +54,12 @@ final class SessionSteps {
   SessionSteps(
       StageHistory history,
       ScenarioSpec setup,
-      ScenarioReader parser,
+      ScenarioReader reader,
       Optional<SecretValues> secrets,
       Omissions omissions) {
     this.history = history;
     this.setup = setup;
-    this.parser = parser;
+    this.reader = reader;
     this.secrets = secrets;
     this.omissions = omissions;
     this.lines = new StepLines(omissions);
@@ -128,7 +128,7 @@ final class SessionSteps {
   private void addCommand(SessionInput input, Action.Command command) {
     String subject =
         "the " + command.program() + " command at " + VirtualTimes.clock(input.step.atNanos());
-    if (parser.dialects().validate(command.program(), command.command()).isPresent()) {
+    if (reader.dialects().validate(command.program(), command.command()).isPresent()) {
       // Its text is not shown, because passwords cannot be found reliably in a mistyped line.
       omissions.add(subject + ", which is not valid");
       return;
@@ -208,7 +208,7 @@ final class SessionSteps {
 
   private Optional<String> problem() {
     ScenarioSpec draft = setup.but().steps(kept.stream().map(input -> input.step).toList()).build();
-    return ScenarioWriter.problem(draft.but().endsNanos(draft.standardEndNanos()).build(), parser);
+    return ScenarioWriter.problem(draft.but().endsNanos(draft.standardEndNanos()).build(), reader);
   }
 
   /** Returns the scenario with ever more exact times. Each ends when the session does. */

@@ -42,12 +42,12 @@ final class Marker {
 
   private final ScenarioSpec scenario;
   private final Exercise exercise;
-  private final ScenarioReader parser;
+  private final ScenarioReader reader;
 
-  Marker(ScenarioSpec scenario, ScenarioReader parser) {
+  Marker(ScenarioSpec scenario, ScenarioReader reader) {
     this.scenario = scenario;
     this.exercise = scenario.exercise().orElseThrow();
-    this.parser = parser;
+    this.reader = reader;
   }
 
   /**
@@ -58,7 +58,7 @@ final class Marker {
     ScenarioSpec theirs;
     try {
       link = handedIn.link().get();
-      theirs = parser.read("the link", link.scenario());
+      theirs = reader.read("the link", link.scenario());
     } catch (IllegalArgumentException unreadable) {
       return invalid(unreadable.getMessage());
     } catch (ScenarioException wrong) {

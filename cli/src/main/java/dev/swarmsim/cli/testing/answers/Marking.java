@@ -44,9 +44,9 @@ public final class Marking {
    * @param clock the real clock, in nanoseconds
    */
   public Marking(
-      ScenarioSpec scenario, ScenarioReader parser, CliContext context, LongSupplier clock) {
+      ScenarioSpec scenario, ScenarioReader reader, CliContext context, LongSupplier clock) {
     this.scenario = scenario;
-    this.marker = new Marker(scenario, parser);
+    this.marker = new Marker(scenario, reader);
     this.context = context;
     this.clock = clock;
   }

@@ -256,12 +256,12 @@ class MarkingTest {
 
   @Test
   void anEndlessAnswerIsStopped() throws ScenarioException {
-    ScenarioReader parser = ScenarioRunner.reader();
+    ScenarioReader reader = ScenarioRunner.reader();
     String endless = link(answer("while true; do docker ps; done", "24h"));
     var events = new AtomicInteger();
 
     Marker.Mark mark =
-        new Marker(parser.read("own", EXERCISE), parser)
+        new Marker(reader.read("own", EXERCISE), reader)
             .mark(
                 new AnswerFiles.HandedIn("list", "", () -> ScenarioLink.read(endless)),
                 () -> events.incrementAndGet() > 3_000);

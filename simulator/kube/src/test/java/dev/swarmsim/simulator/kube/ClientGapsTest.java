@@ -27,7 +27,7 @@ class ClientGapsTest {
     String scenario =
         "{scenario: 1, name: s, cluster: {orchestrator: kubernetes, managers: 1, workers: 1,"
             + " static-pods: true}}";
-    stage = KubeRun.open(KubeRun.PARSER.read("s", scenario), RunOptions.DEFAULT);
+    stage = KubeRun.open(KubeRun.READER.read("s", scenario), RunOptions.DEFAULT);
   }
 
   private Result run(String text) {

@@ -23,7 +23,7 @@ class EtcdMembersTest {
     String text =
         "scenario: 1\nname: etcd\ncluster: {orchestrator: kubernetes, %s}\n%s"
             .formatted(machines, rest);
-    KubeRun run = KubeRun.of(KubeRun.PARSER.read("etcd.yaml", text), RunOptions.DEFAULT);
+    KubeRun run = KubeRun.of(KubeRun.READER.read("etcd.yaml", text), RunOptions.DEFAULT);
     assertEquals(List.of(), run.failures());
     return run.findings();
   }

@@ -19,7 +19,7 @@ final class KubeCausesTest {
   /** Runs steps that must pass, and returns the log. */
   private static String run(String cluster, String rest) throws ScenarioException {
     ScenarioSpec scenario =
-        KubeRun.PARSER.read(
+        KubeRun.READER.read(
             "test",
             "scenario: 1\nname: test\ncluster: {orchestrator: kubernetes, "
                 + cluster

@@ -47,7 +47,7 @@ final class KubeDisksTest {
             .formatted(volume, steps);
     assertEquals(
         List.of(),
-        KubeRun.of(KubeRun.PARSER.read("test", scenario), RunOptions.DEFAULT.withSeed(SEED))
+        KubeRun.of(KubeRun.READER.read("test", scenario), RunOptions.DEFAULT.withSeed(SEED))
             .failures());
   }
 

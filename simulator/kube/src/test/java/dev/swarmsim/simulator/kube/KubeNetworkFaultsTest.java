@@ -51,7 +51,7 @@ class KubeNetworkFaultsTest {
 
   private static String run(String cluster, long seed, String rest) throws ScenarioException {
     ScenarioSpec scenario =
-        KubeRun.PARSER.read(
+        KubeRun.READER.read(
             "test",
             "scenario: 1\nname: test\ncluster: {orchestrator: kubernetes, %s}\n%s"
                 .formatted(cluster, rest));

@@ -117,7 +117,7 @@ final class KubeQuietTimeTest {
     }
 
     static Run of(String text, long endNanos, boolean skips, int timing) throws ScenarioException {
-      ScenarioSpec scenario = KubeRun.PARSER.read("test", "scenario: 1\nname: quiet\n" + text);
+      ScenarioSpec scenario = KubeRun.READER.read("test", "scenario: 1\nname: quiet\n" + text);
       WorldStage stage = KubeRun.open(scenario, RunOptions.DEFAULT);
       if (timing > 0) {
         stage.cluster().shuffle(timing);

@@ -2,24 +2,18 @@ package dev.swarmsim.simulator.kube;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.swarmsim.simulator.kube.imported.ClusterFile;
-import dev.swarmsim.simulator.kube.plugin.KubePlugin;
 import dev.swarmsim.simulator.machine.Infrastructure;
 import dev.swarmsim.simulator.machine.InfrastructureListener;
 import dev.swarmsim.simulator.machine.check.CheckFailure;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
+import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.WorldStage;
-import dev.swarmsim.simulator.run.cluster.OrchestratorPlugin;
 import dev.swarmsim.simulator.run.steps.ExpectationWatch;
 import dev.swarmsim.simulator.run.steps.Ledger;
 import dev.swarmsim.simulator.run.steps.StepRunner;
-import dev.swarmsim.simulator.scenario.Dialect;
 import dev.swarmsim.simulator.scenario.ExpectedVerdict;
-import dev.swarmsim.simulator.scenario.OrchestratorProfile;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import dev.swarmsim.simulator.scenario.read.Dialects;
-import dev.swarmsim.simulator.scenario.read.ScenarioCatalogue;
 import dev.swarmsim.simulator.scenario.read.ScenarioReader;
 import java.util.List;
 import java.util.Optional;
@@ -30,35 +24,18 @@ import java.util.concurrent.CompletableFuture;
  * Scenarios with random choices, clients or a liveness check are tested in the runner module.
  */
 public record KubeRun(List<CheckResult> checks, List<String> findings, String traceHash) {
-  private static final OrchestratorPlugin PLUGIN = new KubePlugin();
-
   /** Validates check names, commands and their flags. */
-  public static final ScenarioReader PARSER =
-      new ScenarioReader(
-          new Dialects() {
-            @Override
-            public List<OrchestratorProfile> profiles() {
-              return List.of(PLUGIN.profile());
-            }
-
-            @Override
-            public Dialect of(OrchestratorProfile orchestrator) {
-              return new Dialect(
-                  PLUGIN.checks().stream().map(ScenarioCatalogue.Entry::name).toList(),
-                  PLUGIN::validate);
-            }
-          },
-          ClusterFile::parse);
+  public static final ScenarioReader READER = ScenarioRunner.reader();
 
   /** Opens a stage with a scenario's cluster, and returns once that has formed. */
-  public static WorldStage open(ScenarioSpec scenario, RunOptions settings) {
-    return WorldStage.open(scenario, settings, 0);
+  public static WorldStage open(ScenarioSpec scenario, RunOptions options) {
+    return WorldStage.open(scenario, options, 0);
   }
 
   /** Runs a scenario to its end, or to the time at which the settings stop it. */
-  public static KubeRun of(ScenarioSpec scenario, RunOptions settings) {
+  public static KubeRun of(ScenarioSpec scenario, RunOptions options) {
     assertFalse(needsTheRunner(scenario), "this scenario needs the runner module");
-    WorldStage stage = WorldStage.forRun(scenario, settings);
+    WorldStage stage = WorldStage.forRun(scenario, options);
     Infrastructure infrastructure = stage.cluster().infrastructure();
     infrastructure.listen(
         new InfrastructureListener() {
@@ -67,7 +44,7 @@ public record KubeRun(List<CheckResult> checks, List<String> findings, String tr
             infrastructure.fail(new AssertionError(failure));
           }
         });
-    long endsNanos = Math.min(scenario.endsNanos(), settings.untilNanos().orElse(Long.MAX_VALUE));
+    long endsNanos = Math.min(scenario.endsNanos(), options.untilNanos().orElse(Long.MAX_VALUE));
     var ledger = new Ledger();
     var steps = new StepRunner(stage.commands().stepContext(), ledger);
 

@@ -25,7 +25,7 @@ class KubeScenarioTest {
   /** Runs steps on one control plane and two workers, and returns the log. Each step must pass. */
   private static String run(String rest) throws ScenarioException {
     ScenarioSpec scenario =
-        KubeRun.PARSER.read(
+        KubeRun.READER.read(
             "test",
             "scenario: 1\n"
                 + "name: test\n"
@@ -126,7 +126,7 @@ class KubeScenarioTest {
   @Test
   void unknownSubjectGetsASuggestion() throws ScenarioException {
     ScenarioSpec scenario =
-        KubeRun.PARSER.read(
+        KubeRun.READER.read(
             "test", "scenario: 1\nname: test\ncluster: {orchestrator: kubernetes, managers: 1}\n");
     WorldStage stage = KubeRun.open(scenario, RunOptions.DEFAULT.withSeed(SEED));
 
@@ -184,7 +184,7 @@ class KubeScenarioTest {
   @ValueSource(strings = {"refuse: managers", "delay: managers, by: 3s"})
   void obstructedMembersNeedNoLeader(String fault) throws ScenarioException {
     ScenarioSpec scenario =
-        KubeRun.PARSER.read(
+        KubeRun.READER.read(
             "test",
             """
             scenario: 1

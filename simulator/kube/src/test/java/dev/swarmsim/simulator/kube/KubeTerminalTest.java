@@ -32,7 +32,7 @@ class KubeTerminalTest {
         "{scenario: 1, name: s, seed: "
             + SEED
             + ", cluster: {orchestrator: kubernetes, managers: 3, workers: 1}}";
-    stage = KubeRun.open(KubeRun.PARSER.read("s", scenario), RunOptions.DEFAULT);
+    stage = KubeRun.open(KubeRun.READER.read("s", scenario), RunOptions.DEFAULT);
   }
 
   private TerminalLine start(String text) {

@@ -107,7 +107,7 @@ class KubectlConsoleTest {
   void open() throws ScenarioException {
     stage =
         KubeRun.open(
-            KubeRun.PARSER.read(
+            KubeRun.READER.read(
                 "test",
                 "{scenario: 1, name: console, cluster: {orchestrator: kubernetes, managers: 1,"
                     + " workers: 1}}"),

@@ -25,7 +25,7 @@ class KubectlCustomResourcesTest {
   void commandsPrintWhatTheRealOnesPrint() throws IOException, ScenarioException {
     WorldStage stage =
         KubeRun.open(
-            KubeRun.PARSER.read(
+            KubeRun.READER.read(
                 "test",
                 "{scenario: 1, name: custom, cluster: {orchestrator: kubernetes, managers: 1}}"),
             RunOptions.DEFAULT);

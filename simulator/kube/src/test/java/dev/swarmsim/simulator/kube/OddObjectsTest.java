@@ -79,7 +79,7 @@ class OddObjectsTest {
   void acceptedObjectsStopNothing(long seed) throws ScenarioException {
     var random = new SplittableRandom(seed);
     ScenarioSpec scenario =
-        KubeRun.PARSER.read(
+        KubeRun.READER.read(
             "odd.yaml",
             "{scenario: 1, name: odd, cluster: {orchestrator: kubernetes, managers: 1, workers:"
                 + " 2}}");

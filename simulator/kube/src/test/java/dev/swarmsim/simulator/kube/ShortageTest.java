@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Memory that runs out on a node, and space that runs out in etcd. */
 class ShortageTest {
   private static void assertHolds(String scenario) throws ScenarioException {
-    ScenarioSpec spec = KubeRun.PARSER.read("test", "scenario: 1\nname: test\n" + scenario);
+    ScenarioSpec spec = KubeRun.READER.read("test", "scenario: 1\nname: test\n" + scenario);
     KubeRun run = KubeRun.of(spec, RunOptions.DEFAULT.withSeed(Long.getLong("swarmsim.seed", 42)));
     assertEquals(List.of(), run.failures());
   }

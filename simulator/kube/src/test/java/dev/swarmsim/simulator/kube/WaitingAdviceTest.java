@@ -62,7 +62,7 @@ final class WaitingAdviceTest {
 
     KubeRun run =
         KubeRun.of(
-            KubeRun.PARSER.read("advice", text),
+            KubeRun.READER.read("advice", text),
             RunOptions.DEFAULT.loggedTo(line -> lines.append(line.text()).append('\n')));
 
     String log = lines.toString();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param seed the seed of all random streams; empty for the scenario's seed
  * @param wire the message transport; empty for the scenario's wire
  * @param members creates the Raft members; a test may supply one with a planted bug
- * @param options those that only some orchestrators read
+ * @param clusterOptions those that only some orchestrators read
  * @param trace receives each trace record as a line, if present
  * @param observers receive the events of the run
  * @param untilNanos virtual time at which to stop early, in nanoseconds
@@ -29,7 +29,7 @@ public record RunOptions(
     OptionalLong seed,
     Optional<NetworkModel.Wire> wire,
     RaftMembers members,
-    List<ClusterOption> options,
+    List<ClusterOption> clusterOptions,
     Optional<Consumer<String>> trace,
     List<Observer> observers,
     OptionalLong untilNanos,
@@ -49,7 +49,7 @@ public record RunOptions(
           Optional.empty());
 
   public RunOptions {
-    options = List.copyOf(options);
+    clusterOptions = List.copyOf(clusterOptions);
     observers = List.copyOf(observers);
   }
 
@@ -59,7 +59,7 @@ public record RunOptions(
         OptionalLong.of(other),
         wire,
         members,
-        options,
+        clusterOptions,
         trace,
         observers,
         untilNanos,
@@ -70,18 +70,35 @@ public record RunOptions(
   /** Returns a copy with another wire. */
   public RunOptions withWire(NetworkModel.Wire other) {
     return new RunOptions(
-        seed, Optional.of(other), members, options, trace, observers, untilNanos, marks, reroll);
+        seed,
+        Optional.of(other),
+        members,
+        clusterOptions,
+        trace,
+        observers,
+        untilNanos,
+        marks,
+        reroll);
   }
 
   /** Returns a copy with another factory for Raft members. */
   public RunOptions withMembers(RaftMembers other) {
-    return new RunOptions(seed, wire, other, options, trace, observers, untilNanos, marks, reroll);
+    return new RunOptions(
+        seed, wire, other, clusterOptions, trace, observers, untilNanos, marks, reroll);
   }
 
   /** Returns a copy with an additional option. */
   public RunOptions with(ClusterOption option) {
     return new RunOptions(
-        seed, wire, members, plus(options, option), trace, observers, untilNanos, marks, reroll);
+        seed,
+        wire,
+        members,
+        plus(clusterOptions, option),
+        trace,
+        observers,
+        untilNanos,
+        marks,
+        reroll);
   }
 
   /**
@@ -96,36 +113,77 @@ public record RunOptions(
   /** Returns a copy that sends trace lines to a consumer. */
   public RunOptions withTrace(Consumer<String> lines) {
     return new RunOptions(
-        seed, wire, members, options, Optional.of(lines), observers, untilNanos, marks, reroll);
+        seed,
+        wire,
+        members,
+        clusterOptions,
+        Optional.of(lines),
+        observers,
+        untilNanos,
+        marks,
+        reroll);
   }
 
   /** Returns a copy with an additional observer. */
   public RunOptions watchedBy(Observer observer) {
     return new RunOptions(
-        seed, wire, members, options, trace, plus(observers, observer), untilNanos, marks, reroll);
+        seed,
+        wire,
+        members,
+        clusterOptions,
+        trace,
+        plus(observers, observer),
+        untilNanos,
+        marks,
+        reroll);
   }
 
   /** Returns a copy without observers and trace, for another run. */
   public RunOptions unwatched() {
     return new RunOptions(
-        seed, wire, members, options, Optional.empty(), List.of(), untilNanos, marks, reroll);
+        seed,
+        wire,
+        members,
+        clusterOptions,
+        Optional.empty(),
+        List.of(),
+        untilNanos,
+        marks,
+        reroll);
   }
 
   /** Returns a copy that stops early. Later checks remain undecided. */
   public RunOptions until(long timeNanos) {
     return new RunOptions(
-        seed, wire, members, options, trace, observers, OptionalLong.of(timeNanos), marks, reroll);
+        seed,
+        wire,
+        members,
+        clusterOptions,
+        trace,
+        observers,
+        OptionalLong.of(timeNanos),
+        marks,
+        reroll);
   }
 
   /** Returns a copy that counts coverage marks. */
   public RunOptions countingMarks() {
-    return new RunOptions(seed, wire, members, options, trace, observers, untilNanos, true, reroll);
+    return new RunOptions(
+        seed, wire, members, clusterOptions, trace, observers, untilNanos, true, reroll);
   }
 
   /** Returns a copy that reseeds the random streams. */
   public RunOptions rerolled(Reroll other) {
     return new RunOptions(
-        seed, wire, members, options, trace, observers, untilNanos, marks, Optional.of(other));
+        seed,
+        wire,
+        members,
+        clusterOptions,
+        trace,
+        observers,
+        untilNanos,
+        marks,
+        Optional.of(other));
   }
 
   /** Returns a copy with an observer that passes on each line of the run's log as it occurs. */
@@ -140,8 +198,8 @@ public record RunOptions(
   }
 
   /** Returns the options of one type. */
-  public <T extends ClusterOption> Stream<T> options(Class<T> type) {
-    return options.stream().filter(type::isInstance).map(type::cast);
+  public <T extends ClusterOption> Stream<T> clusterOptions(Class<T> type) {
+    return clusterOptions.stream().filter(type::isInstance).map(type::cast);
   }
 
   private static <T> List<T> plus(List<T> list, T added) {

@@ -56,13 +56,15 @@ public final class WorldStage {
   private final List<Runnable> eventListeners = new ArrayList<>();
 
   private WorldStage(ClusterSetup setup) {
-    RunOptions settings = setup.settings();
+    RunOptions options = setup.options();
     OrchestratorProfile orchestrator = setup.scenario().orchestrator();
     problem(setup.scenario())
         .ifPresent(problem -> {
           throw new IllegalArgumentException(problem);
         });
-    settings.options().forEach(option -> orchestrator.require(option.needs(), option.subject()));
+    options
+        .clusterOptions()
+        .forEach(option -> orchestrator.require(option.needs(), option.subject()));
     this.cluster = Orchestrators.plugin(orchestrator).create(setup);
     this.infrastructure = cluster.infrastructure();
     setup
@@ -71,17 +73,17 @@ public final class WorldStage {
         .ifPresent(served -> infrastructure.streams().shiftTime(served - bootNanos()));
     this.commands = new StageCommands(this, setup.scenario().files());
     setup.events().connect(cluster);
-    settings.trace().ifPresent(infrastructure.trace()::listen);
-    Optional<Explainer> given = explainer(settings);
+    options.trace().ifPresent(infrastructure.trace()::listen);
+    Optional<Explainer> given = explainer(options);
     this.explainer = given.orElseGet(Explainer::new);
     if (setup.explains() && given.isEmpty()) {
       watchedBy(explainer);
     }
-    settings.observers().forEach(this::watchedBy);
+    options.observers().forEach(this::watchedBy);
   }
 
-  private static Optional<Explainer> explainer(RunOptions settings) {
-    return settings.observers().stream()
+  private static Optional<Explainer> explainer(RunOptions options) {
+    return options.observers().stream()
         .filter(Explainer.class::isInstance)
         .map(Explainer.class::cast)
         .findFirst();
@@ -107,16 +109,16 @@ public final class WorldStage {
    * @param beginsNanos start time, in virtual nanoseconds
    * @throws ClusterFormationException if the cluster does not form
    */
-  public static WorldStage open(ScenarioSpec scenario, RunOptions settings, long beginsNanos) {
-    return off(scenario, scenario.cluster().nodes(), settings, beginsNanos).form();
+  public static WorldStage open(ScenarioSpec scenario, RunOptions options, long beginsNanos) {
+    return off(scenario, scenario.cluster().nodes(), options, beginsNanos).form();
   }
 
   /** Like {@link #open}, on the given machines, which are off until {@link #form} is called. */
   public static WorldStage off(
-      ScenarioSpec scenario, List<NodePlan> machines, RunOptions settings, long beginsNanos) {
+      ScenarioSpec scenario, List<NodePlan> machines, RunOptions options, long beginsNanos) {
     return off(
         new ClusterSetup(
-            scenario, machines, settings, List.of(), true, beginsNanos, new ClusterEvents()));
+            scenario, machines, options, List.of(), true, beginsNanos, new ClusterEvents()));
   }
 
   private static WorldStage off(ClusterSetup setup) {
@@ -135,9 +137,9 @@ public final class WorldStage {
    * Creates the stage for a run, with its machines off. Only the checks that the scenario names
    * run, and the caller receives their failures from the {@link Infrastructure}.
    */
-  public static WorldStage forRun(ScenarioSpec scenario, RunOptions settings) {
+  public static WorldStage forRun(ScenarioSpec scenario, RunOptions options) {
     boolean explains =
-        explainer(settings).isPresent()
+        explainer(options).isPresent()
             || scenario.exercise().isPresent()
             || scenario.steps().stream().anyMatch(step -> mayExplain(step.action()));
 
@@ -145,7 +147,7 @@ public final class WorldStage {
         new ClusterSetup(
             scenario,
             scenario.cluster().nodes(),
-            settings,
+            options,
             namedChecks(scenario),
             explains,
             0,
@@ -159,12 +161,12 @@ public final class WorldStage {
   }
 
   /** Like {@link #open}, but if the scenario names checks, only those run. */
-  public static WorldStage forTest(ScenarioSpec scenario, RunOptions settings) {
+  public static WorldStage forTest(ScenarioSpec scenario, RunOptions options) {
     var setup =
         new ClusterSetup(
             scenario,
             scenario.cluster().nodes(),
-            settings,
+            options,
             namedChecks(scenario),
             true,
             0,

@@ -36,10 +36,10 @@ public final class Determinism {
    *
    * @param other options of the second run; their observers are ignored
    */
-  public static Proof prove(ScenarioSpec scenario, RunOptions settings, RunOptions other) {
+  public static Proof prove(ScenarioSpec scenario, RunOptions options, RunOptions other) {
     TraceBuffer first = TraceBuffer.whole();
     TraceBuffer second = TraceBuffer.whole();
-    RunResult one = ScenarioRunner.run(scenario, settings.watchedBy(first));
+    RunResult one = ScenarioRunner.run(scenario, options.watchedBy(first));
     RunOptions again = other.unwatched().watchedBy(second);
     RunResult two = ScenarioRunner.run(scenario, again);
     return new Proof(one, two, Difference.between(first, second));

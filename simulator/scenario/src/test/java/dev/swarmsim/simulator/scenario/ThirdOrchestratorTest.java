@@ -25,7 +25,7 @@ final class ThirdOrchestratorTest {
         - {at: 20s, storectl: get b, refused: no such key}
       """;
 
-  private final ScenarioReader parser = ScenarioReader.ofSyntax(STORE);
+  private final ScenarioReader reader = ScenarioReader.ofSyntax(STORE);
 
   @Test
   void stepOfItsClientIsRead() throws ScenarioException {
@@ -49,14 +49,14 @@ final class ThirdOrchestratorTest {
                 Optional.of("no such key"),
                 Optional.empty(),
                 Optional.empty())),
-        actions(parser.read("third.yml", TEXT)));
+        actions(reader.read("third.yml", TEXT)));
   }
 
   @Test
   void stepOfItsClientIsWrittenBack() throws ScenarioException {
-    ScenarioSpec read = parser.read("third.yml", TEXT);
+    ScenarioSpec read = reader.read("third.yml", TEXT);
 
-    ScenarioSpec again = parser.read("again.yml", ScenarioWriter.write(read));
+    ScenarioSpec again = reader.read("again.yml", ScenarioWriter.write(read));
 
     assertEquals(STORE, again.cluster().orchestrator());
     assertEquals(actions(read), actions(again));

@@ -114,8 +114,8 @@ public final class SwarmCluster implements SimCluster {
     List<Checks.Kind> custom =
         CustomChecks.installedAnd(
             setup
-                .settings()
-                .options(ClusterOption.AddedCheck.class)
+                .options()
+                .clusterOptions(ClusterOption.AddedCheck.class)
                 .map(added -> CustomChecks.kind(added.factory())));
     var names = new LinkedHashSet<>(setup.checks().isEmpty() ? Checks.names() : setup.checks());
     custom.forEach(kind -> names.add(kind.name()));
@@ -132,8 +132,8 @@ public final class SwarmCluster implements SimCluster {
     ScenarioSpec scenario = setup.scenario();
     List<LoopFactory> loops =
         setup
-            .settings()
-            .options(LeaderLoops.class)
+            .options()
+            .clusterOptions(LeaderLoops.class)
             .findFirst()
             .map(LeaderLoops::factories)
             .orElseGet(() ->
@@ -146,7 +146,7 @@ public final class SwarmCluster implements SimCluster {
         setup.machines(),
         setup.wire(),
         new ScenarioWorkload(new ScenarioBehaviours(scenario.containers()), SwarmFile.of(scenario)),
-        setup.settings().members(),
+        setup.options().members(),
         loops);
   }
 

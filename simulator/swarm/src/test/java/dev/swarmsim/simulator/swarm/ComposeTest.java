@@ -40,7 +40,7 @@ class ComposeTest {
         Files.writeString(
             directory.resolve("s.yaml"),
             "{scenario: 1, name: s, cluster: {managers: 1, workers: 0}}");
-    stage = SwarmRun.open(SwarmRun.PARSER.read(file), RunOptions.DEFAULT);
+    stage = SwarmRun.open(SwarmRun.READER.read(file), RunOptions.DEFAULT);
   }
 
   private TerminalLine start(String text) {

@@ -13,7 +13,7 @@ class LateResponseTest {
   @Test
   void lateResponseIsLoggedUnderItsCommand() throws ScenarioException {
     var scenario =
-        SwarmRun.PARSER.read(
+        SwarmRun.READER.read(
             "late.yaml",
             """
             scenario: 1

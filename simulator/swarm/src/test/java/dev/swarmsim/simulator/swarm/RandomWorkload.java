@@ -47,7 +47,7 @@ final class RandomWorkload {
   RandomWorkload(long seed) {
     this.random = new RandomStreams(seed).stream("unrest");
     try {
-      var scenario = SwarmRun.PARSER.read("unrest", SWARM);
+      var scenario = SwarmRun.READER.read("unrest", SWARM);
       var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
       this.stage = SwarmRun.open(scenario, options);
     } catch (ScenarioException malformed) {

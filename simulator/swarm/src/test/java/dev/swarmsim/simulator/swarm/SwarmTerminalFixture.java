@@ -33,7 +33,7 @@ abstract class SwarmTerminalFixture {
             directory.resolve("s.yaml"),
             "{scenario: 1, name: s, seed: %d, cluster: {managers: 3, workers: 2}, files: {a.txt: inline}}"
                 .formatted(SEED));
-    stage = SwarmRun.open(SwarmRun.PARSER.read(file), RunOptions.DEFAULT);
+    stage = SwarmRun.open(SwarmRun.READER.read(file), RunOptions.DEFAULT);
   }
 
   TerminalLine start(String node, String text) {

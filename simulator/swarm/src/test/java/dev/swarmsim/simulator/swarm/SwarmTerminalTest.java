@@ -448,10 +448,10 @@ docker info --format '{{.Swarm.LocalNodeState}}'\
         """;
 
     assertTrue(
-        SwarmRun.of(SwarmRun.PARSER.read("s", scenario.formatted("$TOKEN 2")), RunOptions.DEFAULT)
+        SwarmRun.of(SwarmRun.READER.read("s", scenario.formatted("$TOKEN 2")), RunOptions.DEFAULT)
             .held());
     assertFalse(
-        SwarmRun.of(SwarmRun.PARSER.read("s", scenario.formatted("$TOKEN 1")), RunOptions.DEFAULT)
+        SwarmRun.of(SwarmRun.READER.read("s", scenario.formatted("$TOKEN 1")), RunOptions.DEFAULT)
             .held());
   }
 }

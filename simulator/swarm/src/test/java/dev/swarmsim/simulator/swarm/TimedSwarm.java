@@ -53,7 +53,7 @@ final class TimedSwarm {
         """
             .formatted(cluster);
     try {
-      ScenarioSpec scenario = SwarmRun.PARSER.read("timing", text);
+      ScenarioSpec scenario = SwarmRun.READER.read("timing", text);
       var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
       return new TimedSwarm(SwarmRun.open(scenario, options), seed);
     } catch (ScenarioException e) {

@@ -86,8 +86,8 @@ public final class KubeCluster implements SimCluster {
             new KubeSoftware.Setup(
                 new ScenarioBehaviours(setup.scenario().containers()),
                 setup.scenario().settings(),
-                setup.settings().members(),
-                !setup.settings().options().contains(ClusterOption.NO_CLOUD),
+                setup.options().members(),
+                !setup.options().clusterOptions().contains(ClusterOption.NO_CLOUD),
                 setup.checks().isEmpty() ? KubeRule.names() : setup.checks(),
                 ClusterFile.of(setup.scenario()),
                 setup.scenario().cluster().staticPods()

@@ -51,7 +51,7 @@ class KubeadmLabTest {
     String scenario =
         "{scenario: 1, name: lab, seed: %d, cluster: {orchestrator: kubernetes, static-pods: true, control-planes: %d, workers: %d, spare: 2}}"
             .formatted(SEED, controlPlanes, controlPlanes / 3);
-    WorldStage stage = KubeRun.open(KubeRun.PARSER.read("lab", scenario), RunOptions.DEFAULT);
+    WorldStage stage = KubeRun.open(KubeRun.READER.read("lab", scenario), RunOptions.DEFAULT);
     stage.violations().throwing();
     stage.runTo(stage.nowNanos() + 20 * LabReplay.SECOND);
     var replay = new LabReplay(stage);

@@ -40,7 +40,7 @@ class StaticPodsTest {
     String scenario =
         "{scenario: 1, name: s, seed: %d, cluster: {orchestrator: kubernetes, static-pods: true, control-planes: %d, workers: 1, spare: 1}}"
             .formatted(SEED, controlPlanes);
-    stage = KubeRun.open(KubeRun.PARSER.read("s", scenario), RunOptions.DEFAULT);
+    stage = KubeRun.open(KubeRun.READER.read("s", scenario), RunOptions.DEFAULT);
     stage.violations().throwing();
     out(NAMES);
   }
@@ -74,7 +74,7 @@ class StaticPodsTest {
         assertThrows(
             ScenarioException.class,
             () ->
-                KubeRun.PARSER.read(
+                KubeRun.READER.read(
                     "s",
                     "{scenario: 1, name: s, cluster: {orchestrator: kubernetes, static-pods:"
                         + " maybe}}"));

@@ -20,14 +20,14 @@ import java.util.List;
 public record ClusterSetup(
     ScenarioSpec scenario,
     List<NodePlan> machines,
-    RunOptions settings,
+    RunOptions options,
     List<String> checks,
     boolean explains,
     long beginsNanos,
     ClusterEvents events) {
   /** Returns the seed of all random streams. */
   public long seed() {
-    return settings.seed().orElse(scenario.seed());
+    return options.seed().orElse(scenario.seed());
   }
 
   /** Returns the machines with the scenario's network, disks and clocks. */
@@ -44,6 +44,6 @@ public record ClusterSetup(
 
   /** Returns the transport that the settings or else the scenario ask for. */
   public NetworkModel.Wire wire() {
-    return settings.wire().orElse(scenario.network().wire());
+    return options.wire().orElse(scenario.network().wire());
   }
 }

@@ -57,7 +57,7 @@ public final class ExpectationWatch implements Observer {
     this.ledger = ledger;
     this.scenario = scenario;
     this.timetable = timetable;
-    this.untilNanos = cluster.setup().settings().untilNanos().orElse(Long.MAX_VALUE);
+    this.untilNanos = cluster.setup().options().untilNanos().orElse(Long.MAX_VALUE);
     this.endNanos = scenario::endsNanos;
     this.subjects =
         ConditionSubjects.of(

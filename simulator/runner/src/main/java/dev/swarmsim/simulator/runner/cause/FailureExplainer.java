@@ -57,14 +57,14 @@ public final class FailureExplainer implements Observer {
    * Returns an explanation for each failed check, in the order in which they failed. They share one
    * budget for the search of their steps.
    *
-   * @param settings those of the run; their observers receive nothing
+   * @param options those of the run; their observers receive nothing
    * @return empty if nothing has failed, or if the scenario does not give that result
    */
   public static List<FailureExplanation> explain(
-      ScenarioSpec given, RunOptions settings, RunResult result) {
+      ScenarioSpec given, RunOptions options, RunResult result) {
     return explain(
         given,
-        settings,
+        options,
         result,
         new Reruns(result, Reruns.MAX_EVENTS, () -> false),
         Integer.MAX_VALUE);
@@ -78,10 +78,10 @@ public final class FailureExplainer implements Observer {
    * @param stopped ends the search early
    */
   public static KeptSteps keptSteps(
-      ScenarioSpec scenario, RunOptions settings, BooleanSupplier stopped) {
-    RunResult result = ScenarioRunner.run(scenario, settings.unwatched().withSeed(scenario.seed()));
+      ScenarioSpec scenario, RunOptions options, BooleanSupplier stopped) {
+    RunResult result = ScenarioRunner.run(scenario, options.unwatched().withSeed(scenario.seed()));
     var reruns = new Reruns(result, SHRINK_FACTOR * Reruns.MAX_EVENTS, stopped);
-    for (FailureExplanation first : explain(scenario, settings, result, reruns, 1)) {
+    for (FailureExplanation first : explain(scenario, options, result, reruns, 1)) {
       NeededSteps needed = first.needed();
       List<Set<Integer>> groups =
           needed.together()
@@ -96,7 +96,7 @@ public final class FailureExplainer implements Observer {
   }
 
   private static List<FailureExplanation> explain(
-      ScenarioSpec given, RunOptions settings, RunResult result, Reruns reruns, int maxFailures) {
+      ScenarioSpec given, RunOptions options, RunResult result, Reruns reruns, int maxFailures) {
     // Taking a step away says nothing about why a run differs from a real cluster.
     Set<String> seen = RunVerdict.seenTitles(given);
     boolean onlyDiffers =
@@ -107,7 +107,7 @@ public final class FailureExplainer implements Observer {
       return List.of();
     }
     ScenarioSpec scenario = withFixedSteps(ScenarioGenerator.concrete(given, result.seed()));
-    RunOptions quiet = settings.unwatched().withSeed(result.seed());
+    RunOptions quiet = options.unwatched().withSeed(result.seed());
     var explainer = new FailureExplainer();
     var reasons = new ReasonWatch();
     if (!explainer
@@ -151,13 +151,13 @@ public final class FailureExplainer implements Observer {
   /**
    * Runs the scenario, and evaluates its failing conditions at the end of each tenth of a second.
    */
-  private RunResult repeat(ScenarioSpec scenario, RunOptions settings, RunResult original) {
+  private RunResult repeat(ScenarioSpec scenario, RunOptions options, RunResult original) {
     List<String> broken =
         original.checks().stream()
             .filter(check -> check.outcome() == CheckResult.Outcome.BROKEN)
             .map(CheckResult::name)
             .toList();
-    ScenarioRun run = ScenarioRun.open(scenario, settings.watchedBy(this));
+    ScenarioRun run = ScenarioRun.open(scenario, options.watchedBy(this));
     for (Claim claim : scenario.expect().claims()) {
       if (broken.contains(claim.title())) {
         ConditionWatch.start(

@@ -74,7 +74,7 @@ final class Reruns {
     return runs > MAX_RUNS / 2 || events > maxEvents / 2;
   }
 
-  Rerun run(ScenarioSpec scenario, RunOptions settings) {
+  Rerun run(ScenarioSpec scenario, RunOptions options) {
     if (runs >= MAX_RUNS || events + eventsOfWholeRun > maxEvents || stopped.getAsBoolean()) {
       throw new ExhaustedException();
     }
@@ -82,7 +82,7 @@ final class Reruns {
     runs++;
     events += EVENTS_PER_MACHINE * scenario.cluster().names().size();
     try {
-      RunResult result = ScenarioRunner.run(scenario, settings.watchedBy(reasons));
+      RunResult result = ScenarioRunner.run(scenario, options.watchedBy(reasons));
       events += result.events();
       return new Rerun(result.held(), result.checks(), reasons.failures(), reasons.untested());
     } catch (IllegalStateException | IllegalArgumentException unplayable) {

@@ -40,7 +40,7 @@ final class StepSearch {
   private static final int CONTINUATIONS = 12;
 
   private final ScenarioSpec scenario;
-  private final RunOptions settings;
+  private final RunOptions options;
   private final Reruns reruns;
   private final FailureReason failure;
   private final Map<String, FaultBegan> begun;
@@ -60,12 +60,12 @@ final class StepSearch {
    */
   StepSearch(
       ScenarioSpec scenario,
-      RunOptions settings,
+      RunOptions options,
       Reruns reruns,
       FailureReason failure,
       Map<String, FaultBegan> begun) {
     this.scenario = scenario;
-    this.settings = settings;
+    this.options = options;
     this.reruns = reruns;
     this.failure = failure;
     this.begun = begun;
@@ -182,7 +182,7 @@ final class StepSearch {
   private NeededSteps confirmed(List<Step> steps, boolean together) {
     var findings = EnumSet.of(Finding.RUN_PASSES);
     for (List<Step> removed : together ? List.of(steps) : steps.stream().map(List::of).toList()) {
-      Reruns.Rerun whole = reruns.run(lacking(removed), settings);
+      Reruns.Rerun whole = reruns.run(lacking(removed), options);
       if (!whole.held() && whole.failures().isEmpty() && whole.passes(failure.check())) {
         findings.add(Finding.NOTHING_FAILS);
       } else if (!whole.held()) {
@@ -224,7 +224,7 @@ final class StepSearch {
   }
 
   private RunOptions pastFailure() {
-    return settings.until(failure.check().timeNanos().orElseThrow() + SLACK_NANOS);
+    return options.until(failure.check().timeNanos().orElseThrow() + SLACK_NANOS);
   }
 
   private ScenarioSpec lacking(List<Step> removed) {

@@ -62,8 +62,8 @@ public record ExerciseAttack(List<Trial> trials) {
    * Runs the solution, and returns a task for each trial. The tasks share nothing, so a caller may
    * run them on several threads.
    */
-  public static List<Supplier<Trial>> plan(ScenarioSpec scenario, RunOptions settings) {
-    ScenarioRun solving = ScenarioRun.open(scenario, settings);
+  public static List<Supplier<Trial>> plan(ScenarioSpec scenario, RunOptions options) {
+    ScenarioRun solving = ScenarioRun.open(scenario, options);
     Optional<ExercisePlay> solved = solve(solving);
     if (solved.isEmpty()) {
       return List.of();
@@ -71,14 +71,13 @@ public record ExerciseAttack(List<Trial> trials) {
     SimCluster cluster = solving.stage().cluster();
     Exercise.Answer solution = solved.get().answer("", 0);
     String machine = cluster.facts().leader().orElse(cluster.view().names().getFirst());
-    if (attempt(scenario, settings, solution, machine, new RepairDamage("", "true")).result()
+    if (attempt(scenario, options, solution, machine, new RepairDamage("", "true")).result()
         == Result.NOTICED) {
       // Even a harmless line leaves it unsolved, so every damage would seem to be noticed.
       return List.of();
     }
     return RepairDamage.allFor(cluster, solved.get().state()).stream()
-        .<Supplier<Trial>>map(
-            damage -> () -> attempt(scenario, settings, solution, machine, damage))
+        .<Supplier<Trial>>map(damage -> () -> attempt(scenario, options, solution, machine, damage))
         .toList();
   }
 
@@ -98,7 +97,7 @@ public record ExerciseAttack(List<Trial> trials) {
 
   private static Trial attempt(
       ScenarioSpec scenario,
-      RunOptions settings,
+      RunOptions options,
       Exercise.Answer solution,
       String machine,
       RepairDamage damage) {
@@ -117,7 +116,7 @@ public record ExerciseAttack(List<Trial> trials) {
           }
         };
     ScenarioSpec damaged = scenario.with(scenario.exercise().orElseThrow().answeredBy(answer));
-    ScenarioRun run = ScenarioRun.open(damaged, settings.watchedBy(observer));
+    ScenarioRun run = ScenarioRun.open(damaged, options.watchedBy(observer));
     while (run.stage().nowNanos() < answer.untilNanos() && run.step()) {
       // The damage takes effect.
     }

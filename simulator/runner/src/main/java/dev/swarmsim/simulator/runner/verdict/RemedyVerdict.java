@@ -24,14 +24,14 @@ final class RemedyVerdict {
   private static final int PLACEMENTS = 4;
 
   private final ScenarioSpec scenario;
-  private final RunOptions settings;
+  private final RunOptions options;
   private final Set<String> goals;
   private final ScenarioRun control;
   private final Optional<CheckResult> failedGoal;
 
-  private RemedyVerdict(ScenarioSpec scenario, RunOptions settings) {
+  private RemedyVerdict(ScenarioSpec scenario, RunOptions options) {
     this.scenario = scenario;
-    this.settings = settings.unwatched();
+    this.options = options.unwatched();
     this.goals = RunVerdict.expectedTitles(scenario);
     goals.removeAll(RunVerdict.seenTitles(scenario));
     this.control = openWith(List.of());
@@ -39,9 +39,9 @@ final class RemedyVerdict {
   }
 
   /** Runs a scenario without its remedy; empty if it has none. */
-  static Optional<RemedyVerdict> of(ScenarioSpec scenario, RunOptions settings) {
+  static Optional<RemedyVerdict> of(ScenarioSpec scenario, RunOptions options) {
     return scenario.replay().isPresent() && scenario.steps().stream().anyMatch(ReplayPlan::isRemedy)
-        ? Optional.of(new RemedyVerdict(scenario, settings))
+        ? Optional.of(new RemedyVerdict(scenario, options))
         : Optional.empty();
   }
 
@@ -64,7 +64,7 @@ final class RemedyVerdict {
         steps.add(step);
       }
     }
-    return ScenarioRun.open(scenario.but().steps(steps).build(), settings);
+    return ScenarioRun.open(scenario.but().steps(steps).build(), options);
   }
 
   private Optional<CheckResult> failedGoal(ScenarioRun run) {

@@ -37,8 +37,8 @@ final class ReplayVerdict {
     scenario.seenEvents().forEach(event -> ledger.enter(event.title(), event.line()));
   }
 
-  void close(SeenWatch.Observed own, RunOptions settings) {
-    Optional<RemedyVerdict> control = RemedyVerdict.of(scenario, settings);
+  void close(SeenWatch.Observed own, RunOptions options) {
+    Optional<RemedyVerdict> control = RemedyVerdict.of(scenario, options);
     SeenWatch.Observed outage = control.flatMap(RemedyVerdict::outage).orElse(own);
     decideConditions(outage.comparison());
     decideEvents(outage.events());

@@ -51,14 +51,14 @@ public final class ScenarioRun {
   private Runnable closeReplay = () -> {};
   private Optional<SeenWatch.Observed> observed = Optional.empty();
 
-  private ScenarioRun(ScenarioSpec given, RunOptions settings) {
-    this.scenario = ScenarioGenerator.concrete(given, settings.seed().orElse(given.seed()));
-    this.stage = WorldStage.forRun(scenario, settings);
+  private ScenarioRun(ScenarioSpec given, RunOptions options) {
+    this.scenario = ScenarioGenerator.concrete(given, options.seed().orElse(given.seed()));
+    this.stage = WorldStage.forRun(scenario, options);
     this.loop =
         new RunLoop(
             scenario,
             stage,
-            Math.min(scenario.endsNanos(), settings.untilNanos().orElse(Long.MAX_VALUE)));
+            Math.min(scenario.endsNanos(), options.untilNanos().orElse(Long.MAX_VALUE)));
     var conditions = new ArrayList<Condition>();
     scenario.expect().sometimes().forEach(goal -> goal.that().ifPresent(conditions::add));
     for (Goal goal : scenario.goals()) {
@@ -75,36 +75,36 @@ public final class ScenarioRun {
   }
 
   /** Opens a run that the caller advances with {@link #step}. */
-  public static ScenarioRun open(ScenarioSpec scenario, RunOptions settings) {
-    var run = new ScenarioRun(scenario, settings);
-    run.begin(settings);
+  public static ScenarioRun open(ScenarioSpec scenario, RunOptions options) {
+    var run = new ScenarioRun(scenario, options);
+    run.begin(options);
     return run;
   }
 
-  private void begin(RunOptions settings) {
+  private void begin(RunOptions options) {
     stage.watchedBy(new EmptyDrains(stage.cluster()));
     loop.begin(marks::formed);
     scenario.liveness().ifPresent(this::watchLiveness);
-    if (settings.marks() || !scenario.expect().sometimes().isEmpty()) {
+    if (options.marks() || !scenario.expect().sometimes().isEmpty()) {
       stage.watchedBy(marks);
       stage.cluster().countMarks(marks::marked);
     }
     expectations = new ExpectationWatch(stage.cluster(), loop.ledger());
     end =
         new RunEnd(
-            scenario, stage, loop, expectations, settings.untilNanos().orElse(Long.MAX_VALUE));
+            scenario, stage, loop, expectations, options.untilNanos().orElse(Long.MAX_VALUE));
     expectations.endWith(end::nanos);
     exercise = scenario.exercise().map(task -> new ExerciseVerdict(stage, task, loop.ledger()));
     scenario.expect().sometimes().forEach(goal -> goal.that().ifPresent(this::markWhenTrue));
     if (isReplay()
         || (scenario.cluster().imported().isPresent()
             && stage.cluster().setup().events().showsTables())) {
-      watchReplay(settings);
+      watchReplay(options);
     }
 
     history = HistoryWatch.start(stage.cluster(), loop.ledger());
     Infrastructure infrastructure = stage.cluster().infrastructure();
-    settings
+    options
         .reroll()
         .ifPresent(other ->
             infrastructure
@@ -124,13 +124,13 @@ public final class ScenarioRun {
     return scenario.replay().isPresent() || !scenario.seen().isEmpty();
   }
 
-  private void watchReplay(RunOptions settings) {
+  private void watchReplay(RunOptions options) {
     var watch = new SeenWatch(stage, loop::hasFormed);
     var verdict = new ReplayVerdict(scenario, stage, loop.ledger());
     closeReplay =
         () -> {
           observed = Optional.of(watch.close());
-          verdict.close(observed.get(), settings);
+          verdict.close(observed.get(), options);
         };
   }
 

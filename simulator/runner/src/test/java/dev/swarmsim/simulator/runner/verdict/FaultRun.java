@@ -44,9 +44,9 @@ final class FaultRun implements Observer {
 
   private static FaultRun of(ScenarioSpec scenario) {
     var run = new FaultRun();
-    RunOptions settings =
+    RunOptions options =
         RunOptions.DEFAULT.withWire(NetworkModel.Wire.DIRECT).watchedBy(run).countingMarks();
-    run.result = ScenarioRunner.run(scenario, settings);
+    run.result = ScenarioRunner.run(scenario, options);
     return run;
   }
 

@@ -61,9 +61,9 @@ public final class ScenarioWriter {
   }
 
   /** Returns the first error in the file of a scenario that a program has built. */
-  public static Optional<String> problem(ScenarioSpec scenario, ScenarioReader parser) {
+  public static Optional<String> problem(ScenarioSpec scenario, ScenarioReader reader) {
     try {
-      parser.read(scenario.name(), write(scenario));
+      reader.read(scenario.name(), write(scenario));
       return Optional.empty();
     } catch (ScenarioException invalid) {
       return Optional.of(invalid.problems().getFirst().message());

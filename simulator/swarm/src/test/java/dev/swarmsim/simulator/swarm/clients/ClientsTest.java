@@ -50,7 +50,7 @@ class ClientsTest {
 
   private static ScenarioSpec read(String text) {
     try {
-      return SwarmRun.PARSER.read("test", text);
+      return SwarmRun.READER.read("test", text);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

@@ -250,7 +250,7 @@ class ConclusionsTest {
         """
             .formatted(cluster, String.join(", ", steps));
     SwarmRun.of(
-        SwarmRun.PARSER.read("conclusions.yaml", text),
+        SwarmRun.READER.read("conclusions.yaml", text),
         RunOptions.DEFAULT
             .withWire(NetworkModel.Wire.DIRECT)
             .watchedBy(recorder)

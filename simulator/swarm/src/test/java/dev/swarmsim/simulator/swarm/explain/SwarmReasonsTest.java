@@ -276,7 +276,7 @@ class SwarmReasonsTest {
         "scenario: 1\nname: why\nimages: {nginx:bad: {missing: true}}\ncluster: {%s}\nsteps:\n%s  - {at: 3m, heal: all}\n"
             .formatted(cluster, steps);
     try {
-      return SwarmRun.PARSER.read("why", text);
+      return SwarmRun.READER.read("why", text);
     } catch (ScenarioException error) {
       throw new IllegalArgumentException(error.getMessage(), error);
     }

@@ -41,7 +41,7 @@ final class EverydayFailuresTest {
       """;
 
   private static ScenarioSpec read(String text) throws ScenarioException {
-    return SwarmRun.PARSER.read(
+    return SwarmRun.READER.read(
         "test.yaml", "scenario: 1\nname: test\nnetwork: {wire: direct}\n" + text);
   }
 
@@ -367,7 +367,7 @@ final class EverydayFailuresTest {
             images:
               app: {platforms: [linux/arm64, linux/amd64], memory: {starts: 1g}}
             """);
-    ScenarioSpec again = SwarmRun.PARSER.read("again.yaml", ScenarioWriter.write(scenario));
+    ScenarioSpec again = SwarmRun.READER.read("again.yaml", ScenarioWriter.write(scenario));
     assertEquals(scenario.cluster(), again.cluster());
     assertEquals(scenario.containers(), again.containers());
     assertEquals(

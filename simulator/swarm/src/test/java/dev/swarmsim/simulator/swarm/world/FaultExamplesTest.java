@@ -93,6 +93,6 @@ final class FaultExamplesTest {
             + "network: {wire: direct, model: %s}\n"
                 .formatted(kind.has(Trait.NEEDS_DATAGRAMS) ? "datagram" : "stream")
             + swarm.formatted(kind.example().substring(1));
-    return SwarmRun.of(SwarmRun.PARSER.read("example.yaml", text), options);
+    return SwarmRun.of(SwarmRun.READER.read("example.yaml", text), options);
   }
 }

@@ -37,7 +37,7 @@ public final class FaultRun implements Observer {
             + String.join("\n  - ", steps)
             + "\n";
     try {
-      return of(SwarmRun.PARSER.read("told.yaml", text));
+      return of(SwarmRun.READER.read("told.yaml", text));
     } catch (ScenarioException wrong) {
       throw new IllegalArgumentException(wrong);
     }

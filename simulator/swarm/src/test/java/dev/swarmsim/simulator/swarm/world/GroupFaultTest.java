@@ -47,7 +47,7 @@ final class GroupFaultTest {
       var seen = new Seen();
       seen.result =
           SwarmRun.of(
-              SwarmRun.PARSER.read("groups.yaml", text + expect + "\n"),
+              SwarmRun.READER.read("groups.yaml", text + expect + "\n"),
               RunOptions.DEFAULT.watchedBy(seen));
       assertTrue(seen.result.held(), seen.result.toString());
       return seen;

@@ -19,7 +19,7 @@ final class HealLogTest {
     var lines = new ArrayList<String>();
     WorldStage stage =
         SwarmRun.open(
-            SwarmRun.PARSER.read("heal.yaml", "{scenario: 1, name: heal, cluster: {managers: 1}}"),
+            SwarmRun.READER.read("heal.yaml", "{scenario: 1, name: heal, cluster: {managers: 1}}"),
             RunOptions.DEFAULT.loggedTo(line -> lines.add(line.text())));
     Injectors faults = stage.view().faults();
     lines.clear();

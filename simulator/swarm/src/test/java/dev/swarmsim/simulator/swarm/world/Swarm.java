@@ -62,7 +62,7 @@ public final class Swarm {
   private static ScenarioSpec read(String rest, String cluster) {
     String text = "scenario: 1\nname: test\ncluster: {" + cluster + "}\n" + rest;
     try {
-      return SwarmRun.PARSER.read("test", text);
+      return SwarmRun.READER.read("test", text);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

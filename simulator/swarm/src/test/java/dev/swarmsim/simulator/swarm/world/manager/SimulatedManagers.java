@@ -24,7 +24,7 @@ final class SimulatedManagers implements ElectingGroup {
             .formatted(managers, rules);
     var options = RunOptions.DEFAULT.withSeed(seed).withWire(NetworkModel.Wire.DIRECT);
     try {
-      stage = SwarmRun.open(SwarmRun.PARSER.read("elections", text), options);
+      stage = SwarmRun.open(SwarmRun.READER.read("elections", text), options);
     } catch (ScenarioException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
