@@ -8,13 +8,13 @@ import dev.swarmsim.kubernetes.schema.ProtobufDecoder;
 import dev.swarmsim.server.http.HttpRequest;
 import dev.swarmsim.simulator.base.text.json.Json;
 import dev.swarmsim.simulator.base.text.json.JsonException;
+import dev.swarmsim.simulator.scenario.yaml.input.YamlParsers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -167,7 +167,7 @@ final class RequestBodies {
     int depth = 0;
     long longest = 0;
     long aliased = 0;
-    for (Event event : new Parse(settings).parseString(text)) {
+    for (Event event : YamlParsers.events(settings, text)) {
       depth +=
           event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
       if (event instanceof ScalarEvent scalar && scalar.getAnchor().isPresent()) {

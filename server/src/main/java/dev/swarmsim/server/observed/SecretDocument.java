@@ -1,6 +1,7 @@
 package dev.swarmsim.server.observed;
 
 import dev.swarmsim.simulator.base.text.SecretRules;
+import dev.swarmsim.simulator.scenario.yaml.input.YamlParsers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -130,7 +130,8 @@ final class SecretDocument {
     // JSON may be indented with tabs, and YAML may not.
     String yaml = text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text;
     try {
-      for (Node root : new Compose(SETTINGS).composeAllFromString(yaml)) {
+      Iterable<Node> documents = () -> YamlParsers.documents(SETTINGS, yaml);
+      for (Node root : documents) {
         if (root instanceof ScalarNode && !value(root).isEmpty()) {
           return false;
         }

@@ -1,13 +1,13 @@
 package dev.swarmsim.server.observed;
 
 import dev.swarmsim.simulator.base.text.json.Json;
+import dev.swarmsim.simulator.scenario.yaml.input.YamlParsers;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -32,7 +32,9 @@ public final class YamlValues {
   public YamlValues(String text) {
     this.text = text;
     try {
-      new Compose(SecretDocument.SETTINGS).composeString(text).ifPresent(root -> add("", "", root));
+      YamlParsers.documents(SecretDocument.SETTINGS, text)
+          .getSingleNode()
+          .ifPresent(root -> add("", "", root));
     } catch (YamlEngineException | StackOverflowError malformed) {
       valuesByStart.clear();
     }

@@ -3,6 +3,7 @@ package dev.swarmsim.simulator.docker.stackfile;
 import dev.swarmsim.simulator.docker.stackfile.ComposeValue.Mapping;
 import dev.swarmsim.simulator.docker.stackfile.ComposeValue.Scalar;
 import dev.swarmsim.simulator.docker.stackfile.ComposeValue.Sequence;
+import dev.swarmsim.simulator.scenario.yaml.input.YamlParsers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.NodeEvent;
@@ -55,7 +55,7 @@ final class ComposeYaml {
             .setCodePointLimit(Integer.MAX_VALUE)
             .setBufferSize(text.length() + 1)
             .build();
-    this.events = new Parse(settings).parseString(text).iterator();
+    this.events = YamlParsers.events(settings, text).iterator();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.kubectl.text;
 
 import dev.swarmsim.kubernetes.object.Tree;
+import dev.swarmsim.simulator.scenario.yaml.input.YamlParsers;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.MappingStartEvent;
@@ -55,7 +55,7 @@ public final class ManifestYaml {
             .setCodePointLimit(Integer.MAX_VALUE)
             .setBufferSize(text.length() + 1)
             .build();
-    this.events = new Parse(settings).parseString(text).iterator();
+    this.events = YamlParsers.events(settings, text).iterator();
   }
 
   /**

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
@@ -78,7 +77,7 @@ public final class YamlTree {
             .build();
     try {
       var events = new YamlEvents();
-      if (!readWithinLimits(new Parse(settings).parseString(text), events, problems)) {
+      if (!readWithinLimits(YamlParsers.events(settings, text), events, problems)) {
         return Optional.empty();
       }
       Optional<Node> tree = new Composer(settings, events).getSingleNode();
