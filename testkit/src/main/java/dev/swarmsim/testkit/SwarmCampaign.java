@@ -44,6 +44,10 @@ public final class SwarmCampaign {
   private final int jobs = Runtime.getRuntime().availableProcessors();
 
   private SwarmCampaign(ScenarioSpec scenario, SeedRange seeds, RunOptions options) {
+    // Each seed would otherwise report this as an error of swarmsim.
+    options
+        .clusterOptions()
+        .forEach(option -> scenario.orchestrator().require(option.needs(), option.subject()));
     this.scenario = scenario;
     this.seeds = seeds;
     this.options = options;

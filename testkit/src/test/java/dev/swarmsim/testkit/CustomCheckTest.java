@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
+import dev.swarmsim.simulator.scenario.MissingCapabilityException;
 import dev.swarmsim.simulator.scenario.ScenarioException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
@@ -98,6 +99,14 @@ class CustomCheckTest {
       assertThrows(IllegalArgumentException.class, () -> run(RunOptions.DEFAULT.checkedBy(check)));
       assertThrows(IllegalArgumentException.class, () -> campaign.checkedBy(check));
     }
+  }
+
+  @Test
+  void campaignOnKubernetesRejectsACheck() {
+    var campaign = SwarmCampaign.of(SimulatedKubernetes.of(1, 1).scenario());
+
+    assertThrows(
+        MissingCapabilityException.class, () -> campaign.checkedBy(CustomCheckTest::noServices));
   }
 
   @Test

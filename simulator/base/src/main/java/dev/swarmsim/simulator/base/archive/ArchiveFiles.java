@@ -103,7 +103,8 @@ public final class ArchiveFiles {
       if (!ZipArchiveInputStream.matches(start, start.length)) {
         return CheckedTar.read(in, receiver);
       } else if (compressed) {
-        throw unsupportedZip();
+        throw new UnsupportedInputException(
+            "it is a zip that was compressed again; unpack it, and name the zip");
       }
       return readZip(file, in, receiver);
     }
