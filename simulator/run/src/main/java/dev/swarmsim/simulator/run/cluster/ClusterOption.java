@@ -28,7 +28,7 @@ public interface ClusterOption {
 
     @Override
     public String subject() {
-      return "an option of this run";
+      return "checkedBy";
     }
   }
 
