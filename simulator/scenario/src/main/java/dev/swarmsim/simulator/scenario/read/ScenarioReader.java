@@ -263,7 +263,12 @@ public final class ScenarioReader {
         anyService ? Optional.empty() : mentionedServices(cluster.plan(), steps);
     Optional<Vocabulary> vocabulary = cluster.plan().map(plan -> Vocabularies.of(plan, services));
     vocabulary.ifPresent(actions.faults()::checkServices);
-    ClusterLayout plan = cluster.plan().orElse(ClusterLayout.of(group(1), group(0), group(0)));
+    ClusterLayout plan =
+        cluster
+            .plan()
+            .orElseGet(() ->
+                ClusterLayout.of(group(1), group(0), group(0))
+                    .runBy(dialects.profiles().getFirst()));
     var expectReader =
         new ExpectReader(
             dialects.of(plan.orchestrator()).checks(), vocabulary, stepsReader, problems);
