@@ -30,6 +30,11 @@
       <artifactId>swarmsim-raft-testkit</artifactId>
     </dependency>
     <dependency>
+      <!-- Maven takes the nearest version, so a longer path to our Netty would let a user's client select an older one. -->
+      <groupId>dev.swarmsim</groupId>
+      <artifactId>swarmsim-server</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.swarmsim</groupId>
       <artifactId>swarmsim-sweep</artifactId>
     </dependency>
