@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -217,6 +218,32 @@ class KeptValuesTest {
 
     assertIterableEquals(fresh.lines, kept.lines);
     assertFactsAreFresh(ScenarioRun.open(scenario, options), List.copyOf(kept.workloads), text);
+    assertAuditIsFresh(ScenarioRun.open(scenario, options));
+  }
+
+  /** The goals of an exercise read these, at most once a second. */
+  private static void assertAuditIsFresh(ScenarioRun run) {
+    SimCluster cluster = run.stage().cluster();
+    Supplier<Object> fresh =
+        () ->
+            List.of(
+                cluster.audit().defects(),
+                cluster.audit().assets(),
+                cluster.replicaCounts(),
+                run.stage().names().stream()
+                    .flatMap(name -> cluster.access(name).stream())
+                    .map(access -> access.files().store().snapshot("/root"))
+                    .toList());
+    Supplier<Object> kept =
+        cluster.infrastructure().changes().keep(EnumSet.allOf(WorldPart.class), fresh);
+    long nextNanos = 0;
+    while (run.step()) {
+      long nowNanos = run.stage().nowNanos();
+      if (nowNanos >= nextNanos) {
+        nextNanos = nowNanos + TimeUnit.SECONDS.toNanos(1);
+        assertEquals(fresh.get(), kept.get(), () -> "the audit at " + nowNanos + " ns");
+      }
+    }
   }
 
   private static void assertFactsAreFresh(ScenarioRun run, List<String> workloads, String text) {

@@ -5,7 +5,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A resource that lists the real flags or subcommands of programs, read on first use. The list
@@ -16,7 +19,7 @@ import java.util.List;
 public final class NameTable {
   private final Class<?> owner;
   private final String file;
-  private volatile String text;
+  private final Map<String, List<String>> names = new HashMap<>();
 
   /** Names a file in the package of a class. */
   public NameTable(Class<?> owner, String file) {
@@ -25,22 +28,27 @@ public final class NameTable {
   }
 
   /** Returns the names in all rows of a key; the key {@code *} selects every row. */
-  public List<String> get(String key) {
-    if (text == null) {
-      try (InputStream in = owner.getResourceAsStream(file)) {
-        text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      } catch (IOException unreadable) {
-        throw new UncheckedIOException(unreadable);
-      }
+  public synchronized List<String> get(String key) {
+    if (names.isEmpty()) {
+      read();
     }
+    return Collections.unmodifiableList(names.getOrDefault(key, List.of()));
+  }
 
-    var names = new ArrayList<String>();
-    for (String row : text.lines().filter(line -> !line.matches("#.*|")).toList()) {
+  private void read() {
+    String text;
+    try (InputStream in = owner.getResourceAsStream(file)) {
+      text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+    for (String row :
+        text.lines().filter(line -> !line.isEmpty() && !line.startsWith("#")).toList()) {
       String[] sides = row.split(": ", 2);
-      if (key.equals("*") || List.of(sides[0].split(", ", -1)).contains(key)) {
-        names.addAll(List.of(sides[1].split(" ", -1)));
+      List<String> own = List.of(sides[1].split(" ", -1));
+      for (String key : (sides[0] + ", *").split(", ", -1)) {
+        names.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(own);
       }
     }
-    return names;
   }
 }

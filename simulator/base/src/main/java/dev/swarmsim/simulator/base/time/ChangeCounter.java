@@ -54,6 +54,15 @@ public final class ChangeCounter {
     }
   }
 
+  /** Returns a number that each report increases. */
+  long reports() {
+    long sum = 0;
+    for (long count : counts) {
+      sum += count;
+    }
+    return sum;
+  }
+
   /** Lets the value that is being computed, if there is one, expire at a virtual time. */
   public void expireAt(long timeNanos) {
     world.expiryNanos = Math.min(world.expiryNanos, timeNanos);

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs observers at the end of each instant at which the world may have changed: after the last
- * event of a time, and when a {@linkplain ChangeCounter cached value} that they read expires. An
- * expiry is not an event in the queue, so it neither changes the trace nor shortens a skip.
+ * Runs observers at the end of each instant at which the world has reported a change, and when a
+ * {@linkplain ChangeCounter cached value} that they read expires. So heartbeats cost them nothing.
+ * An expiry is not an event in the queue, so it neither changes the trace nor shortens a skip.
  */
 public final class Instants {
   private final EventQueue queue;
@@ -16,12 +16,23 @@ public final class Instants {
   private final ArrayDeque<Runnable> due = new ArrayDeque<>();
   private final Runnable notification = this::notifyObservers;
   private long expiryNanos = Long.MAX_VALUE;
+  private long notifiedReports = -1;
+  private boolean polls;
 
   Instants(EventQueue queue) {
     this.queue = queue;
   }
 
-  /** Runs an observer now, and then at each instant until it returns false. */
+  /**
+   * Like {@link #observe}, for state that does not report its changes. From now on, all observers
+   * run after the last event of each time.
+   */
+  public void poll(BooleanSupplier observer) {
+    polls = true;
+    observe(observer);
+  }
+
+  /** Runs an observer now, and then after each change or expiry until it returns false. */
   public void observe(BooleanSupplier observer) {
     expireAt(
         queue
@@ -54,7 +65,8 @@ public final class Instants {
 
   /** Ends the present instant, unless it has further events. */
   public void endIfOver() {
-    if (!observers.isEmpty() && isOver()) {
+    if (!observers.isEmpty() && isOver() && mayHaveChanged()) {
+      notifiedReports = queue.changes().reports();
       expiryNanos = Long.MAX_VALUE;
       expireAt(queue.changes().expiryOf(notification));
     }
@@ -64,6 +76,10 @@ public final class Instants {
     while (!due.isEmpty() && isOver()) {
       due.remove().run();
     }
+  }
+
+  private boolean mayHaveChanged() {
+    return polls || queue.changes().reports() != notifiedReports || queue.nowNanos() >= expiryNanos;
   }
 
   private boolean isOver() {

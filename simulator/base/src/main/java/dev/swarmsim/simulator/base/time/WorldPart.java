@@ -11,6 +11,8 @@ public enum WorldPart {
   MACHINES,
   /** The objects in the cluster's store, except for the renewal of a lease. */
   OBJECTS,
-  /** The containers on the machines, their programs, and the routes to them. */
+  /**
+   * The containers on the machines, their programs, the routes to them, and the machines' files.
+   */
   CONTAINERS
 }

@@ -28,8 +28,22 @@ class InstantsTest {
 
     run();
 
-    assertEquals(List.of("0 false", "7 true", "9 true"), seen);
+    assertEquals(List.of("0 false", "7 true"), seen);
     assertEquals(1, queue.executed());
+  }
+
+  @Test
+  void observerRunsOnlyAfterAChangeUnlessOnePolls() {
+    instants.observe(() -> seen.add(Long.toString(queue.nowNanos())));
+    queue.at(1, () -> queue.changes().report(WorldPart.OBJECTS));
+    queue.at(2, () -> {});
+    queue.at(3, () -> queue.changes().ofMachine().report(WorldPart.CONTAINERS));
+    queue.at(4, () -> instants.poll(() -> true));
+    queue.at(5, () -> {});
+
+    run();
+
+    assertEquals(List.of("0", "1", "3", "4", "5"), seen);
   }
 
   @Test

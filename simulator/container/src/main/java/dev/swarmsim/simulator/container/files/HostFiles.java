@@ -31,7 +31,18 @@ public final class HostFiles {
   /** The directories that were created when no container ran that could have written into them. */
   private final Set<String> fresh = new TreeSet<>();
 
+  private final Runnable onChange;
   private int generation;
+
+  /** Creates files that no observer of the world reads directly, such as those of a server. */
+  public HostFiles() {
+    this(() -> {});
+  }
+
+  /** Creates files that report each change, without counting as {@linkplain #isWatched watched}. */
+  public HostFiles(Runnable onChange) {
+    this.onChange = onChange;
+  }
 
   private record Mark(Gap gap, long sinceNanos) {}
 
@@ -70,6 +81,7 @@ public final class HostFiles {
     var remote = new Remote(mountPoint, server, export);
     remotes.put(mountPoint, remote);
     server.watch(remote);
+    onChange.run();
   }
 
   /** Returns whether a directory of a server is mounted at a path. */
@@ -96,6 +108,7 @@ public final class HostFiles {
   /** Shows the directory of a volume to the machine's shell, until {@link #removeAll}. */
   public void addVolume(String name) {
     volumes.apply(new FileChange(0, FileChange.Kind.WRITE, volumePath(name) + "/", ""));
+    onChange.run();
   }
 
   /** Records that a program which has not run may have written at or below a path. */
@@ -173,6 +186,7 @@ public final class HostFiles {
   }
 
   private void notifyWatchers(FileChange change, Consumer<FileChange> author) {
+    onChange.run();
     for (Consumer<FileChange> watcher : watchers) {
       if (!watcher.equals(author)) {
         watcher.accept(change);
@@ -249,6 +263,7 @@ public final class HostFiles {
   /** Deletes a directory tree that no container mounts. Files on a server stay there. */
   public void removeAll(String root) {
     generation += root.equals("/") ? 1 : 0;
+    onChange.run();
     files.removeAll(root);
     volumes.removeAll(root);
     marks.keySet().removeIf(path -> UnixPaths.isIn(path, root));

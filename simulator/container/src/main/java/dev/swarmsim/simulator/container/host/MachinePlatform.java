@@ -6,6 +6,7 @@ import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.simulator.base.time.ChangeCounter;
 import dev.swarmsim.simulator.base.time.EventQueue;
 import dev.swarmsim.simulator.base.time.RandomStreams;
+import dev.swarmsim.simulator.base.time.WorldPart;
 import dev.swarmsim.simulator.container.ContainerHost;
 import dev.swarmsim.simulator.container.ImageStore;
 import dev.swarmsim.simulator.container.MachineNetwork;
@@ -36,7 +37,7 @@ public final class MachinePlatform implements ContainerPlatform {
   private final TaskBehaviours workload;
   private final RandomStreams streams;
   private final ImageStore images = new ImageStore();
-  private final HostFiles files = new HostFiles();
+  private final HostFiles files;
   private BiConsumer<Container, String> listener = (_, _) -> {};
   private Optional<MachineNetwork> network = Optional.empty();
   private RegistryDirectory registries = new RegistryDirectory();
@@ -54,6 +55,7 @@ public final class MachinePlatform implements ContainerPlatform {
       EventQueue queue, TaskBehaviours workload, RandomStreams streams, NodePlan plan) {
     this.queue = queue;
     this.changes = queue.changes().ofMachine();
+    this.files = new HostFiles(() -> changes.report(WorldPart.CONTAINERS));
     this.workload = workload;
     this.streams = streams;
     this.plan = plan;

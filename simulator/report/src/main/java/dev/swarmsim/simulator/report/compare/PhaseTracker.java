@@ -101,6 +101,11 @@ final class PhaseTracker {
     log.setAll(found.values(), now);
   }
 
+  /** Returns whether any part was in a phase at the last poll, which time alone may end. */
+  boolean hasAny() {
+    return !found.isEmpty();
+  }
+
   private void addEnded(Period<PartPhase> span) {
     ended.add(span);
     if (ended.size() > MAX_ENDED_SPANS) {

@@ -122,7 +122,8 @@ public final class Twin {
               public void committed(CommittedChange change) {
                 changed |=
                     change.kind() != ApiKind.EVENT
-                        && !change.object().namespace().equals("kube-node-lease");
+                        && !change.object().namespace().equals("kube-node-lease")
+                        && (!change.renewsLease() || phases.hasAny());
               }
             });
     for (NodePlan node : scenario.cluster().nodes()) {

@@ -1,6 +1,7 @@
 package dev.swarmsim.simulator.run.evaluator;
 
 import dev.swarmsim.simulator.base.time.EventQueue;
+import dev.swarmsim.simulator.run.cluster.KeptFacts;
 import dev.swarmsim.simulator.run.cluster.SimCluster;
 import dev.swarmsim.simulator.scenario.expression.Condition;
 import dev.swarmsim.simulator.scenario.expression.Sample;
@@ -33,7 +34,11 @@ public final class ConditionWatch {
     // Schedule an empty event wherever time alone changes the condition, so that a skip does not
     // jump over that time.
     that.turningNanos().tailSet(queue.nowNanos() + 1).forEach(time -> queue.at(time, () -> {}));
-    queue.instants().observe(watch::refresh);
+    if (cluster.facts() instanceof KeptFacts) {
+      queue.instants().observe(watch::refresh);
+    } else {
+      queue.instants().poll(watch::refresh);
+    }
     return watch;
   }
 

@@ -29,8 +29,8 @@ public final class Scorecard {
   public record Standing(Goal goal, boolean met, OptionalLong lostNanos, String values) {}
 
   /**
-   * Polling interval for goals without a condition, since not all the state that they read reports
-   * its changes.
+   * Goals without a condition read the whole cluster, so all changes within this time cost them one
+   * reading.
    */
   private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 

@@ -7,7 +7,10 @@ import dev.swarmsim.simulator.run.cluster.SimCluster;
 import dev.swarmsim.simulator.scenario.expression.Facts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Finds why a cluster is not healthy, for the goal {@code ends: healthy}. */
 final class ClusterHealth {
@@ -20,19 +23,31 @@ final class ClusterHealth {
     this.facts = cluster.facts();
   }
 
-  /** Returns the defects, those of the control plane first. */
-  static List<Defect> defects(SimCluster cluster) {
+  /**
+   * Returns the first defect whose subject counts, beginning with the control plane. It examines no
+   * more than it needs for that.
+   */
+  static Optional<Defect> firstDefect(SimCluster cluster, Predicate<String> counts) {
     var health = new ClusterHealth(cluster);
     List<String> nodes =
         cluster.view().names().stream()
             .filter(name -> health.facts.role(name) != Facts.Role.NONE)
             .toList();
-    health.checkQuorum();
-    nodes.forEach(health::checkNode);
-    health.defects.addAll(cluster.audit().defects());
-    cluster.replicaCounts().forEach(health::checkWorkload);
-    cluster.publishedPorts().forEach(port -> health.checkPort(port, nodes));
-    return health.defects;
+    List<Runnable> checks =
+        List.of(
+            health::checkQuorum,
+            () -> nodes.forEach(health::checkNode),
+            () -> health.defects.addAll(cluster.audit().defects()),
+            () -> cluster.replicaCounts().forEach(health::checkWorkload),
+            () -> cluster.publishedPorts().forEach(health::checkPort));
+    for (Runnable check : checks) {
+      check.run();
+      health.defects.removeIf(defect -> !counts.test(defect.subject()));
+      if (!health.defects.isEmpty()) {
+        return Optional.of(health.defects.getFirst());
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the name of the cluster's managers in a goal's {@code except}. */
@@ -78,18 +93,26 @@ final class ClusterHealth {
    * Checks a port on the ready nodes only. A node that is down has a defect of its own, which the
    * goal's {@code except} may exclude.
    */
-  private void checkPort(PublishedPort port, List<String> nodes) {
-    nodes.stream()
-        .filter(node ->
-            facts.up(node)
-                && facts.node(node) == Facts.NodeState.READY
-                && port.isOpenOn().test(node))
-        .filter(node -> facts.answers(port.number(), Optional.of(node)) == 0)
-        .findFirst()
-        .ifPresent(node ->
-            defects.add(
-                new Defect(
-                    port.workload(),
-                    "port %s does not answer on %s".formatted(port.number(), node))));
+  private void checkPort(PublishedPort port) {
+    Map<Boolean, List<String>> byDuty =
+        cluster.view().names().stream()
+            .collect(Collectors.partitioningBy(node -> mustAnswer(node, port)));
+    Predicate<String> answers = node -> facts.answers(port.number(), Optional.of(node)) > 0;
+
+    // Asking one node reads the tasks of all, but the count of all nodes costs only what changed.
+    long others = byDuty.get(false).stream().filter(answers).count();
+    if (facts.answers(port.number(), Optional.empty()) - others < byDuty.get(true).size()) {
+      String node = byDuty.get(true).stream().filter(answers.negate()).findFirst().orElseThrow();
+      defects.add(
+          new Defect(
+              port.workload(), "port %s does not answer on %s".formatted(port.number(), node)));
+    }
+  }
+
+  private boolean mustAnswer(String node, PublishedPort port) {
+    return facts.role(node) != Facts.Role.NONE
+        && facts.up(node)
+        && facts.node(node) == Facts.NodeState.READY
+        && port.isOpenOn().test(node);
   }
 }

@@ -2,6 +2,7 @@ package dev.swarmsim.simulator.runner.exercise;
 
 import dev.swarmsim.simulator.base.text.Prose;
 import dev.swarmsim.simulator.base.text.Suggestions;
+import dev.swarmsim.simulator.base.time.ChangeCounter;
 import dev.swarmsim.simulator.base.time.WorldPart;
 import dev.swarmsim.simulator.machine.CommandClient;
 import dev.swarmsim.simulator.run.cluster.Asset;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 /** Judges the goals that examine the cluster's state directly, and not through a condition. */
 public final class StateGoals {
   private static final Set<WorldPart> STORED = EnumSet.of(WorldPart.MACHINES, WorldPart.OBJECTS);
+  private static final Set<WorldPart> ALL = EnumSet.allOf(WorldPart.class);
 
   /** How much of an output a reason quotes. */
   private static final int MAX_SHOWN = 200;
@@ -63,25 +65,22 @@ public final class StateGoals {
    * Returns a supplier of the reason why a goal is not met; the reason is empty while it is met.
    */
   Supplier<Optional<String>> obstacleOf(Goal goal) {
+    ChangeCounter changes = cluster.infrastructure().changes();
     return switch (goal) {
-      case Goal.Healthy healthy -> () -> defect(healthy);
+      case Goal.Healthy healthy -> changes.keep(ALL, () -> defect(healthy));
       case Goal.Keeps keeps -> {
         List<Asset> demanded = demandedBy(keeps);
-        yield () -> loss(demanded);
+        yield changes.keep(ALL, () -> loss(demanded));
       }
-      case Goal.Reads reads ->
-          cluster.infrastructure().changes().keep(STORED, () -> mismatch(reads));
+      case Goal.Reads reads -> changes.keep(STORED, () -> mismatch(reads));
       case Criterion _ -> throw new IllegalArgumentException("a condition has a watch of its own");
     };
   }
 
   private Optional<String> defect(Goal.Healthy goal) {
-    for (Defect defect : ClusterHealth.defects(cluster)) {
-      if (!gone.contains(defect.subject()) && !isExcepted(goal, defect.subject())) {
-        return Optional.of(defect.text());
-      }
-    }
-    return Optional.empty();
+    return ClusterHealth.firstDefect(
+            cluster, subject -> !gone.contains(subject) && !isExcepted(goal, subject))
+        .map(Defect::text);
   }
 
   /**

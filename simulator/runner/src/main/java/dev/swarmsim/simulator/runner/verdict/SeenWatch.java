@@ -69,7 +69,9 @@ final class SeenWatch {
         turnedTrue(Math.ceilDiv(nowNanos, SECOND_NANOS) * SECOND_NANOS);
       }
       held = sample.truth().orElse(held);
-      return true;
+      // The watch ends when no later time can be nearer to the real one.
+      return nearestNanos.isEmpty()
+          || nowNanos - real.timeNanos() < Math.abs(nearestNanos.get() - real.timeNanos());
     }
 
     void turnedTrue(long nanos) {

@@ -3,16 +3,21 @@ package dev.swarmsim.simulator.swarm.world.node;
 import dev.swarmsim.scheduler.model.Task;
 import dev.swarmsim.scheduler.model.TaskState;
 import dev.swarmsim.simulator.base.time.VirtualClock;
+import dev.swarmsim.simulator.base.time.WorldPart;
 import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.machine.net.SimNetwork;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Each node's view of the tasks on other nodes, which daemons exchange without the managers.
@@ -53,6 +58,7 @@ public final class Gossip {
   private final VirtualClock clock;
   private final Underlay underlay;
   private final Map<String, Status> statuses = new HashMap<>();
+  private final Map<Machine, Supplier<List<Task>>> kept = new HashMap<>();
   private Optional<MachineStates> refreshed = Optional.empty();
 
   public Gossip(Machines machines, SimNetwork network, VirtualClock clock) {
@@ -100,22 +106,43 @@ public final class Gossip {
 
   /** Returns the running tasks in a machine's view, including its own, grouped by machine. */
   public List<Known> known(Machine viewer) {
+    return known(viewer, this::spread);
+  }
+
+  /**
+   * Like {@link #known}, for an observer. It asks for the views of many machines, so it reads the
+   * tasks of another machine only after they have changed.
+   */
+  public List<Known> observed(Machine viewer) {
+    return known(viewer, owner -> kept.computeIfAbsent(owner, this::keepSpread).get());
+  }
+
+  private Supplier<List<Task>> keepSpread(Machine owner) {
+    Set<WorldPart> parts = EnumSet.of(WorldPart.MACHINES, WorldPart.CONTAINERS);
+    return owner.containers().platform().changes().keep(parts, () -> spread(owner));
+  }
+
+  private List<Known> known(Machine viewer, Function<Machine, List<Task>> spread) {
     var known = new ArrayList<Known>();
     for (Machine owner : machines.all()) {
-      for (Task task : owner == viewer ? serving(owner) : remoteTasks(viewer, owner)) {
-        known.add(new Known(task, owner));
-      }
+      List<Task> tasks =
+          owner == viewer
+              ? serving(owner)
+              : remoteTasks(owner, cut(viewer, owner), !viewer.up(), spread);
+      tasks.forEach(task -> known.add(new Known(task, owner)));
     }
     return known;
   }
 
-  private List<Task> remoteTasks(Machine viewer, Machine owner) {
-    return remoteTasks(owner, cut(viewer, owner), !viewer.up());
+  /** Returns the tasks of a machine that the others have learned of by now. */
+  private List<Task> spread(Machine owner) {
+    return serving(owner).stream().filter(task -> hasSpread(owner, task)).toList();
   }
 
-  private List<Task> remoteTasks(Machine owner, OptionalLong cut, boolean frozen) {
+  private List<Task> remoteTasks(
+      Machine owner, OptionalLong cut, boolean frozen, Function<Machine, List<Task>> spread) {
     if (cut.isEmpty()) {
-      return serving(owner).stream().filter(task -> hasSpread(owner, task)).toList();
+      return spread.apply(owner);
     }
 
     return frozen || !network.changes().hasCome(cut.getAsLong() + SUSPICION_NANOS)
@@ -127,7 +154,10 @@ public final class Gossip {
   public List<Task> announced(Machine owner) {
     long downNanos = downSince(owner);
     return remoteTasks(
-        owner, downNanos == NEVER ? OptionalLong.empty() : OptionalLong.of(downNanos), false);
+        owner,
+        downNanos == NEVER ? OptionalLong.empty() : OptionalLong.of(downNanos),
+        false,
+        this::spread);
   }
 
   /** Returns whether a machine counts another as a live member. */

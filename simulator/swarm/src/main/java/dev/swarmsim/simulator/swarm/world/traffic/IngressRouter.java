@@ -55,7 +55,7 @@ public final class IngressRouter {
         local(entry, protocol, port)
             .map(List::of)
             .orElseGet(() ->
-                gossip.known(entry).stream()
+                gossip.observed(entry).stream()
                     .flatMap(backend ->
                         ingress(backend, protocol, port)
                             .map(target -> forward(entry, backend, target, this::tunnelIsOpen))
@@ -82,7 +82,7 @@ public final class IngressRouter {
       return List.of(visit(entry, entry, task, local.get()));
     }
     List<Gossip.Known> backends =
-        gossip.known(entry).stream()
+        gossip.observed(entry).stream()
             .filter(backend -> ingress(backend, protocol, port).isPresent())
             .toList();
     if (backends.isEmpty()) {
