@@ -36,8 +36,9 @@ final class ComposeDownCommand extends ComposeCommand.OfProject {
             .filter(one -> !one.external() && (volumes || one.kind().equals("network")))
             .distinct()
             .toList();
+    var containers = project.containersByService();
     return project
-        .each(services, one -> project.remove(project.containers(List.of(one)), volumes))
+        .each(services, one -> project.remove(containers.apply(one.name()), volumes))
         .thenCompose(_ -> project.remove(orphans ? project.orphans() : List.of(), volumes))
         .thenCompose(_ ->
             project.each(

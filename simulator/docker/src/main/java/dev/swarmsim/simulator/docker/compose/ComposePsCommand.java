@@ -33,7 +33,9 @@ final class ComposePsCommand extends ComposeCommand.OfProject {
     if (quiet) {
       shown.forEach(one -> project.context().print(one.id()));
     } else {
-      project.context().printText(ContainerTable.ofProject(project.context(), shown));
+      var backend = project.context().daemon().containers();
+      var completed = shown.stream().map(one -> backend.find(one.id())).toList();
+      project.context().printText(ContainerTable.ofProject(project.context(), completed));
     }
     return Futures.done();
   }

@@ -45,17 +45,18 @@ final class ComposeUpCommand extends ComposeCommand.OfProject {
       throw DockerException.refusal("no service selected");
     }
     var creation = new ProjectCreation(project);
-    List<String> forced = project.services(arguments(), false).stream().map(Service::name).toList();
     var resources = services.stream().flatMap(one -> one.resources().stream()).toList();
     return project
         .each(services, one -> creation.pull(one, build))
         .thenCompose(_ -> project.each(services, one -> creation.build(one, build)))
         .thenCompose(_ -> project.each(resources, creation::resource))
         .thenCompose(_ -> creation.orphans(orphans))
-        .thenCompose(_ ->
-            project.each(
-                services, one -> creation.containers(one, force && forced.contains(one.name()))))
+        .thenCompose(_ -> creation.containers(services, this::isForced))
         .thenCompose(_ -> detach ? start(project, services) : attach(project, services));
+  }
+
+  private boolean isForced(Service service) {
+    return force && (arguments().isEmpty() || arguments().contains(service.name()));
   }
 
   private static CompletableFuture<Void> attach(ProjectContext project, List<Service> services) {
@@ -80,15 +81,24 @@ final class ComposeUpCommand extends ComposeCommand.OfProject {
   /** Starts independent services concurrently, and ends when all have started or failed. */
   private static CompletableFuture<Void> start(ProjectContext project, List<Service> services) {
     Map<String, CompletableFuture<Void>> starts = new LinkedHashMap<>();
+    var containers = project.containersByService();
     CompletableFuture<Void> all = Futures.done();
     for (Service service : services) {
       List<String> needed = List.copyOf(service.dependencies().keySet());
       CompletableFuture<Void> start =
           project
               .each(
-                  needed, name -> starts.get(name).thenCompose(_ -> await(project, service, name)))
-              .thenCompose(_ ->
-                  project.each(project.containers(List.of(service)), one -> start(project, one)));
+                  needed,
+                  name ->
+                      starts
+                          .get(name)
+                          .thenCompose(_ ->
+                              await(
+                                  project,
+                                  service.dependencies().get(name),
+                                  containers.apply(name))))
+              .thenCompose(
+                  _ -> project.each(containers.apply(service.name()), one -> start(project, one)));
       starts.put(service.name(), start);
       all = all.thenCombine(start, (_, _) -> null);
     }
@@ -105,14 +115,11 @@ final class ComposeUpCommand extends ComposeCommand.OfProject {
             () -> project.context().engine().lifecycle().start(container.id()));
   }
 
-  /** Waits until a dependency of a service meets its condition. */
+  /** Waits until the containers of a dependency meet its condition. */
   private static CompletableFuture<Void> await(
-      ProjectContext project, Service service, String name) {
-    String condition = service.dependencies().get(name);
+      ProjectContext project, String condition, List<Container> containers) {
     return project.each(
-        condition.equals("service_started")
-            ? List.<Container>of()
-            : project.containers(name::equals),
+        condition.equals("service_started") ? List.<Container>of() : containers,
         one -> {
           project.report("Container " + one.name(), "Waiting");
           return poll(project, one.id(), condition.equals("service_healthy"));

@@ -14,7 +14,6 @@ import dev.swarmsim.simulator.engine.Container;
 import dev.swarmsim.simulator.engine.EngineContainers;
 import dev.swarmsim.simulator.engine.VolumeInfo;
 import dev.swarmsim.simulator.engine.dockerd.SystemBackend;
-import dev.swarmsim.simulator.engine.json.ContainerJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The project of a running command, with the steps that several commands share. */
@@ -80,9 +80,12 @@ record ProjectContext(
     return all.stream().filter(service -> chosen.contains(service.name())).toList();
   }
 
-  /** Returns the project's containers, sorted by name, whose service passes a test. */
+  /**
+   * Returns the project's containers, sorted by name, whose service passes a test. They lack the
+   * defaults of their images.
+   */
   List<Container> containers(Predicate<String> service) {
-    return context.daemon().containers().all().stream()
+    return context.engine().containers().stream()
         .filter(one ->
             label(one, "project").equals(model.name()) && service.test(label(one, "service")))
         .sorted(Comparator.comparing(Container::name))
@@ -90,7 +93,17 @@ record ProjectContext(
   }
 
   List<Container> containers(List<Service> services) {
-    return containers(services.stream().map(Service::name).toList()::contains);
+    return containers(services.stream().map(Service::name).collect(Collectors.toSet())::contains);
+  }
+
+  /**
+   * Lists the containers once, as Compose does before it works through the services. The result
+   * returns those of a service by its name.
+   */
+  Function<String, List<Container>> containersByService() {
+    Map<String, List<Container>> groups =
+        containers(_ -> true).stream().collect(Collectors.groupingBy(one -> label(one, "service")));
+    return service -> groups.getOrDefault(service, List.of());
   }
 
   static boolean runs(Container container) {
@@ -98,7 +111,7 @@ record ProjectContext(
   }
 
   static String label(Container container, String name) {
-    return ContainerJson.labels(container).getOrDefault(Project.LABEL + name, "");
+    return container.task().getSpec().getContainer().getLabelsOrDefault(Project.LABEL + name, "");
   }
 
   /** Returns the labels of a network or volume; empty if it does not exist. */

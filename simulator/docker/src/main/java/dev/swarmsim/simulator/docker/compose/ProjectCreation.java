@@ -25,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -110,14 +111,19 @@ record ProjectCreation(ProjectContext project) {
     return project.remove(remove ? project.orphans() : List.of(), false);
   }
 
-  CompletableFuture<Void> containers(Service service, boolean force) {
+  CompletableFuture<Void> containers(List<Service> services, Predicate<Service> forced) {
+    var existing = project.containersByService();
+    return project.each(
+        services, one -> containers(one, existing.apply(one.name()), forced.test(one)));
+  }
+
+  private CompletableFuture<Void> containers(
+      Service service, List<Container> existing, boolean force) {
     if (service.replicas() > MAX_REPLICAS) {
       throw ProjectContext.notSimulated("more than " + MAX_REPLICAS + " replicas with Compose");
     }
     var old = new TreeMap<String, Container>();
-    project
-        .containers(List.of(service))
-        .forEach(one -> old.put(ProjectContext.label(one, "container-number"), one));
+    existing.forEach(one -> old.put(ProjectContext.label(one, "container-number"), one));
     List<String> numbers =
         IntStream.rangeClosed(1, service.replicas()).mapToObj(Integer::toString).toList();
     return project
