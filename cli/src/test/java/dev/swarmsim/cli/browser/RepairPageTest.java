@@ -2,6 +2,7 @@ package dev.swarmsim.cli.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.swarmsim.server.session.Branches;
 import java.util.List;
@@ -55,6 +56,31 @@ class RepairPageTest {
       passUntil(page, INVITATION, "Start a website");
       browser.awaitText(HEADLINE, "Healthy");
       assertEquals(List.of(), browser.problems());
+    }
+  }
+
+  @Test
+  void repairIsFetchedOnlyForItsOfferAndOnceForEachState() throws Exception {
+    String fetches =
+        "performance.getEntriesByType('resource').filter(one =>"
+            + " /repair(\\?|$)/.test(one.name)).length";
+    try (var page = new ServedPage("managers: 3, workers: 2", SEED, Learner.DESKTOP)) {
+      page.browser.eval("performance.setResourceTimingBufferSize(1e5)");
+      page.post("/step", "{crash: [m2, m3]}");
+      page.pass(Branches.MAIN, 60);
+      passUntil(page, INVITATION, "Explain the quorum");
+      assertEquals(0L, page.browser.eval(fetches));
+
+      page.browser.clickText("Explain the quorum");
+      passUntil(page, INVITATION, "Gone for good?");
+      page.pass(Branches.MAIN, 20);
+      Object settled = page.browser.eval(fetches);
+      for (int i = 0; i < 5; i++) {
+        page.pass(Branches.MAIN, 20);
+      }
+
+      assertNotEquals(0L, settled);
+      assertEquals(settled, page.browser.eval(fetches));
     }
   }
 

@@ -160,6 +160,19 @@ function stepsOf(page) {
   }];
 }
 
+/**
+ * Asks no further step than it needs, because an offer may make the simulator work out a repair.
+ *
+ * @type {(steps: Step[], frame: Frame) => Offer}
+ */
+function firstOffer(steps, frame) {
+  for (const step of steps) {
+    const offer = step.offer(frame);
+    if (offer) return offer;
+  }
+  return ["Click any machine or link to see what you can do to it."];
+}
+
 /** @param {LivePage} page */
 export function installInvitation(page) {
   const box = /** @type {HTMLElement} */ (document.getElementById("invitation")), [text, button] = /** @type {HTMLElement[]} */ ([...box.children]);
@@ -170,8 +183,8 @@ export function installInvitation(page) {
   page.player.onFrame((/** @type {Frame} */ frame) => {
     if (!document.body.classList.contains("free")) return;
     open = open.filter(step => !step.isDone(frame));
-    const [words, label = "", run, otherLabel = "", runOther] = open.map(step => step.offer(frame)).find(offer => !!offer)
-      || ["Click any machine or link to see what you can do to it."];
+    if (box.hidden) return;
+    const [words, label = "", run, otherLabel = "", runOther] = firstOffer(open, frame);
     setText(text, words);
     setText(button, label);
     button.hidden = !run;

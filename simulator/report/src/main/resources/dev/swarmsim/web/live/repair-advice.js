@@ -1,14 +1,10 @@
 // The steps that `explain quorum` prints, for the page's buttons. The page knows no command itself.
 /** @import {Frame} from "../model/types.js" */
 /** @import {LivePage} from "./live-page.js" */
-import {SECOND} from "../ui/format.js";
 
 /** @typedef {{kind: string, goal: string, machine: string, lines: string[]}} RepairStep see RepairStep.java */
 /** @typedef {{notes: string[], steps: RepairStep[]}} RepairWay */
 /** @typedef {{first: RepairWay, ifGone: RepairWay}} RepairPlan */
-
-/** The drawing does not show each file that the advice depends on, so that is read again this often. */
-const REFRESH = 10 * SECOND;
 
 /**
  * Returns the step that names a way: the one that risks the most.
@@ -17,11 +13,11 @@ const REFRESH = 10 * SECOND;
  */
 export const mainStep = steps => steps.find(({kind}) => kind === "last-resort") ?? steps.find(({kind}) => kind === "membership") ?? steps[0];
 
-/** Fetches the advice for the present state. */
+/** Fetches the advice, once for each state. */
 export class RepairAdvice {
   #page;
   #state = "";
-  #fetchedAt = -Infinity;
+  #details = "";
   #fetching = false;
   /** @type {RepairPlan | null} */
   #plan = null;
@@ -41,24 +37,30 @@ export class RepairAdvice {
    *
    * @param {Frame} frame
    */
-  of({quorum, machines, t}) {
+  of({quorum, machines}) {
     if (!this.#page.player.following) return null;
     const state = JSON.stringify([this.#page.branch, quorum, machines.map(({state: power, cut}) => [power, cut.length])]);
-    if (!this.#fetching && (state !== this.#state || t > this.#fetchedAt + REFRESH)) this.#fetch(state, t);
+    // The drawing does not show the files that the advice depends on, but only a command or a fault changes those.
+    // Such details seldom change the advice, so its buttons stay while it is fetched again.
+    /** @type {{commands: {end: number}[], faults: unknown[]}} */
+    const {commands, faults} = this.#page.player.recording;
+    const details = JSON.stringify([commands.filter(({end}) => end < Infinity).length, faults.length,
+      machines.map(({processes, status, disk, staleCache}) => [processes, status, disk, staleCache])]);
+    if (!this.#fetching && (state !== this.#state || details !== this.#details)) this.#fetch(state, details);
     return state === this.#state ? this.#plan : null;
   }
 
   /**
    * @param {string} state
-   * @param {number} t
+   * @param {string} details
    */
-  async #fetch(state, t) {
+  async #fetch(state, details) {
     this.#fetching = true;
     try {
       const {ok, text} = await this.#page.get("repair");
       this.#plan = ok ? JSON.parse(text) : null;
       this.#state = state;
-      this.#fetchedAt = t;
+      this.#details = details;
     } finally {
       this.#fetching = false;
     }

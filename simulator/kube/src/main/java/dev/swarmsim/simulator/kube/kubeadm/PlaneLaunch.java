@@ -10,7 +10,9 @@ import dev.swarmsim.simulator.kubectl.KubeconfigFile;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,6 +46,13 @@ public final class PlaneLaunch {
   private final Tree container;
   private final String root;
   private final SortedMap<String, String> flags = new TreeMap<>();
+
+  /** The flags that kubeadm gives the program. */
+  private final SortedMap<String, String> usual;
+
+  /** By flag, the path on the machine of each file that has been looked up. */
+  private final Map<String, String> hostPaths = new HashMap<>();
+
   private Optional<Rejected> flagError = Optional.empty();
 
   /**
@@ -57,6 +66,7 @@ public final class PlaneLaunch {
     this.pod = pod;
     this.container = container;
     this.root = root;
+    this.usual = files.manifests().flags(program);
     var rest = new ArrayDeque<>(words());
     rest.poll();
     List<String> known = program.flags();
@@ -150,12 +160,14 @@ public final class PlaneLaunch {
   }
 
   private Optional<String> fileOf(String flag) {
-    return Optional.ofNullable(flags.get(flag)).flatMap(path -> files.read(hostPath(path)));
+    return Optional.ofNullable(flags.get(flag))
+        .flatMap(path -> files.read(hostPaths.computeIfAbsent(flag, _ -> hostPath(path))));
   }
 
-  private static boolean namesFile(String flag, String usual) {
-    return usual.startsWith(KubeadmFiles.DIRECTORY)
-        || flag.matches("config|.*-(config|policy|auth)-file|.*provider-config");
+  private boolean namesFile(String flag) {
+    return usual.containsKey(flag)
+        ? usual.get(flag).startsWith(KubeadmFiles.DIRECTORY)
+        : flag.matches("config|.*-(config|policy|auth)-file|.*provider-config");
   }
 
   // ---- What keeps it from starting
@@ -165,9 +177,8 @@ public final class PlaneLaunch {
     if (flagError.isPresent()) {
       throw flagError.get();
     }
-    SortedMap<String, String> usual = files.manifests().flags(program);
     flags.forEach((flag, path) -> {
-      if (!path.isEmpty() && namesFile(flag, usual.getOrDefault(flag, ""))) {
+      if (!path.isEmpty() && namesFile(flag)) {
         checkFile(flag, path, usual.containsKey(flag));
       }
     });
@@ -227,9 +238,9 @@ public final class PlaneLaunch {
                         .formatted(isKubeconfig ? "stat" : "open", path),
                     false));
     try {
-      if (isKubeconfig) {
+      if (isKubeconfig && !content.equals(files.kubeconfig(program))) {
         KubeconfigFile.read(path, content);
-      } else if (ofKubeadm && Credentials.nameIn(content).isEmpty()) {
+      } else if (!isKubeconfig && ofKubeadm && Credentials.nameIn(content).isEmpty()) {
         throw new Rejected(
             "error reading %s: data does not contain any valid certificates or keys"
                 .formatted(path),
@@ -316,8 +327,8 @@ public final class PlaneLaunch {
   /** Returns a sentence for each difference from kubeadm's manifest that has no effect here. */
   public List<String> notes() {
     var notes = new ArrayList<String>();
-    List<String> ignored = rejection().isPresent() ? List.of() : ignoredFlags();
-    if (!ignored.isEmpty()) {
+    List<String> ignored = ignoredFlags();
+    if (!ignored.isEmpty() && rejection().isEmpty()) {
       notes.add(
           "the effect of --%s is not simulated; %s runs as with kubeadm's flags"
               .formatted(String.join(", --", ignored), program.command()));
@@ -343,26 +354,26 @@ public final class PlaneLaunch {
   }
 
   private List<String> ignoredFlags() {
-    SortedMap<String, String> usual = files.manifests().flags(program);
     var names = new TreeSet<>(usual.keySet());
     names.addAll(flags.keySet());
     names.removeAll(
         program == PlaneProgram.ETCD ? EtcdFlags.defaults("").values().keySet() : ETCD_CLIENT);
-    return names.stream().filter(flag -> differs(flag, usual.getOrDefault(flag, ""))).toList();
+    return names.stream().filter(this::differs).toList();
   }
 
   /**
    * Returns whether a flag differs from kubeadm's. A file is compared by its content. A missing
    * file is no difference here, since the program then exits, which is simulated.
    */
-  private boolean differs(String flag, String usual) {
-    if (!flags.containsKey(flag) || !usual.startsWith(KubeadmFiles.DIRECTORY)) {
-      return !usual.equals(flags.get(flag));
+  private boolean differs(String flag) {
+    String ofKubeadm = usual.getOrDefault(flag, "");
+    if (!flags.containsKey(flag) || !ofKubeadm.startsWith(KubeadmFiles.DIRECTORY)) {
+      return !ofKubeadm.equals(flags.get(flag));
     }
     String content =
         flag.endsWith("kubeconfig")
             ? files.kubeconfig(program)
-            : Credentials.content(usual.substring(Credentials.DIRECTORY.length()));
+            : Credentials.content(ofKubeadm.substring(Credentials.DIRECTORY.length()));
     return fileOf(flag).filter(found -> !found.isEmpty() && !found.equals(content)).isPresent();
   }
 }

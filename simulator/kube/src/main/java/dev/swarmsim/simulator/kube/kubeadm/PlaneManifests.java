@@ -70,13 +70,13 @@ record PlaneManifests(String address) {
               """;
         };
     var flags = new TreeMap<String, String>();
-    for (String flag : text.replace('\n', ' ').strip().split(" ", -1)) {
+    for (String flag :
+        text.replace("=IP ", "=" + address + " ").replace('\n', ' ').strip().split(" ", -1)) {
       String[] pair = flag.split("=", 2);
       flags.put(
           pair[0],
           pair[1]
-              .replace("//IP", "//" + address)
-              .replaceFirst("^IP$", address)
+              .replace("IP:", address + ":")
               .replace("PKI/", Credentials.DIRECTORY)
               .replace("CONF", kubeconfig(program)));
     }

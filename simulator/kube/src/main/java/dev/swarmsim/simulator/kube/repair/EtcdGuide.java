@@ -24,7 +24,9 @@ import dev.swarmsim.simulator.run.repair.RepairStep;
 import dev.swarmsim.simulator.run.repair.RepairWay;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -39,6 +41,9 @@ final class EtcdGuide implements RepairGuide {
   private final KubeSoftware cluster;
   private final EtcdCopies copies;
   private final Inventory inventory;
+
+  /** By machine. A guide describes one state, and a plan asks about a machine many times. */
+  private final Map<String, ManifestFaults> faults = new HashMap<>();
 
   EtcdGuide(KubeSoftware cluster, RaftGroupTable groups) {
     this.cluster = cluster;
@@ -75,23 +80,31 @@ final class EtcdGuide implements RepairGuide {
 
   // ---- Absences
 
+  private ManifestFaults faultsOf(String machine) {
+    return faults.computeIfAbsent(machine, _ -> new ManifestFaults(cluster, machine));
+  }
+
+  private PlaneAbsences planeOf(String machine) {
+    return new PlaneAbsences(cluster, machine, this::faultsOf);
+  }
+
   @Override
   public List<Absence> absences(DataCopy data, boolean hasQuorum) {
-    var plane = new PlaneAbsences(cluster, data.machine());
+    var plane = planeOf(data.machine());
     List<Absence> found = plane.before(data.place());
     return found.isEmpty() ? plane.ofPrograms(hasQuorum).stream().toList() : found;
   }
 
   @Override
   public boolean startsWithWrongData(DataCopy data) {
-    return !new PlaneAbsences(cluster, data.machine()).leadsTo(data.place());
+    return !planeOf(data.machine()).leadsTo(data.place());
   }
 
   @Override
   public List<Absence> absencesOfNode(String machine, Quorum group) {
     KubeNode node = cluster.node(machine);
     var found = new ArrayList<Absence>();
-    new PlaneAbsences(cluster, machine).ofAddress().ifPresent(found::add);
+    planeOf(machine).ofAddress().ifPresent(found::add);
     if (node.role() == KubeNode.Role.WORKER
         && node.isLive(KubeNode.KUBELET)
         && cluster.etcd().shown() == cluster.etcd().group(group.group())
@@ -348,7 +361,7 @@ final class EtcdGuide implements RepairGuide {
 
   /** Returns the directory of the machine that etcd's manifest mounts. */
   private String dataDirectory(String machine) {
-    return new ManifestFaults(cluster, machine)
+    return faultsOf(machine)
         .etcd()
         .flatMap(StaticPodFile::dataVolume)
         .orElse(EtcdFlags.DEFAULT_DATA_DIR);

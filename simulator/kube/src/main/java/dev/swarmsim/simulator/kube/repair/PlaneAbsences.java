@@ -14,10 +14,12 @@ import dev.swarmsim.simulator.run.repair.RepairStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds why a control plane does not run etcd on its data directory, or serves no clients. */
-record PlaneAbsences(KubeSoftware cluster, String machine) {
+record PlaneAbsences(
+    KubeSoftware cluster, String machine, Function<String, ManifestFaults> faults) {
   private static final String RESTART_KUBELET = "systemctl restart kubelet";
 
   private KubeNode node() {
@@ -49,10 +51,7 @@ record PlaneAbsences(KubeSoftware cluster, String machine) {
   boolean leadsTo(String directory) {
     Optional<EtcdFlags> flags =
         node().isStaticPod(KubeNode.ETCD)
-            ? new ManifestFaults(cluster, machine)
-                .etcd()
-                .map(StaticPodFile::etcdFlags)
-                .or(node().etcdPod()::flags)
+            ? faults.apply(machine).etcd().map(StaticPodFile::etcdFlags).or(node().etcdPod()::flags)
             : node().etcdPod().flags();
     return flags.filter(own -> own.text(EtcdFlags.DATA_DIR).equals(directory)).isPresent();
   }
@@ -96,7 +95,7 @@ record PlaneAbsences(KubeSoftware cluster, String machine) {
   }
 
   private List<Absence> ofManifests(String directory) {
-    var manifests = new ManifestFaults(cluster, machine);
+    var manifests = faults.apply(machine);
     var found = new ArrayList<Absence>();
     for (ManifestFaults.Fault fault : manifests.faults()) {
       Conclusion why = fault.conclusion();

@@ -2,8 +2,8 @@ package dev.swarmsim.simulator.kubectl.text;
 
 import dev.swarmsim.kubernetes.object.Tree;
 import dev.swarmsim.kubernetes.object.TreeJson;
-import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -22,6 +22,8 @@ public final class GoYaml {
   private static final Pattern UNPRINTABLE =
       Pattern.compile("[^\\n\\x20-\\x7e\\xa0-\\ud7ff\\ue000-\\ufffd]");
 
+  private static final Pattern KEY_PART = Pattern.compile("\\d+|.", Pattern.DOTALL);
+
   private final StringBuilder text = new StringBuilder();
   private int lineStart;
 
@@ -39,7 +41,9 @@ public final class GoYaml {
   }
 
   private void mapping(Tree tree, int indent) {
-    List<String> keys = tree.keys().stream().sorted(Comparator.comparing(GoYaml::sortKey)).toList();
+    var sorted = new TreeMap<String, String>();
+    tree.keys().forEach(key -> sorted.put(sortKey(key), key));
+    List<String> keys = List.copyOf(sorted.values());
     for (int i = 0; i < keys.size(); i++) {
       if (i > 0) {
         newline(indent);
@@ -65,7 +69,7 @@ public final class GoYaml {
 
   /** go-yaml sorts other characters before numbers, numbers by their value, and letters last. */
   private static String sortKey(String key) {
-    return Pattern.compile("\\d+|.", Pattern.DOTALL)
+    return KEY_PART
         .matcher(key)
         .results()
         .map(part -> part.group())
