@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The cause of a property's first failure. A shrunk failure must have the same cause. Shrinking
@@ -25,14 +26,18 @@ import java.util.Set;
  *
  * @param groups sets of kinds of steps. If all steps of the kinds in any one set are removed, the
  *     condition holds
+ * @param stepIds the steps that the explanation of the first failure blames
  * @param cluster the cluster of the first failure
  * @param reason the reason of the first failure, for which a smaller cluster must fail too. If the
  *     reason is about the quorum, several managers must not shrink to one
  */
 record FailureCause(
-    List<Set<String>> groups, Optional<ClusterLayout> cluster, Optional<FailureReason> reason) {
-  private static final FailureCause UNKNOWN =
-      new FailureCause(List.of(), Optional.empty(), Optional.empty());
+    List<Set<String>> groups,
+    Set<String> stepIds,
+    Optional<ClusterLayout> cluster,
+    Optional<FailureReason> reason) {
+  static final FailureCause UNKNOWN =
+      new FailureCause(List.of(), Set.of(), Optional.empty(), Optional.empty());
 
   /** Finds the cause of a failed condition. A scenario cannot repeat a failed line of Java. */
   static FailureCause of(FailureReport failure) {
@@ -54,8 +59,12 @@ record FailureCause(
         // Drop a group if the condition still fails without it: removing all steps of a kind may
         // also remove a step that the condition needs in order to hold.
         groups.removeIf(group -> failsWithout(scenario, group));
+        Set<String> ids =
+            found.needed().steps().stream()
+                .flatMap(step -> step.id().stream())
+                .collect(Collectors.toSet());
         return new FailureCause(
-            groups, Optional.of(scenario.cluster()), Optional.of(found.reason()));
+            groups, ids, Optional.of(scenario.cluster()), Optional.of(found.reason()));
       }
     }
     return UNKNOWN;

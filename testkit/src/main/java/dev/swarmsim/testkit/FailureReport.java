@@ -1,7 +1,7 @@
 package dev.swarmsim.testkit;
 
 import dev.swarmsim.server.saved.SecretFreeScenario;
-import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import dev.swarmsim.simulator.run.BrokenInvariantException;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.io.IOException;
@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Saves the scenario of a failed test, and adds its explanation and its file to the test's error.
@@ -40,8 +38,8 @@ final class FailureReport {
   }
 
   /** Returns the error to throw. In a property, the report waits until jqwik has shrunk it. */
-  AssertionError attachTo(AssertionError error) {
-    return PropertyTry.defer(error, this) ? error : appendTo(error);
+  AssertionError attachTo(ClusterAssertionError error) {
+    return PropertyTry.defer(error, this) ? error : error.explainedBy(lines());
   }
 
   BrokenInvariantException attachTo(BrokenInvariantException error) {
@@ -51,27 +49,16 @@ final class FailureReport {
     return error;
   }
 
-  /** Returns a copy of an error whose message ends with this report. */
-  AssertionError appendTo(AssertionError error) {
-    var reported = new AssertionError(error.getMessage() + text());
-    reported.setStackTrace(error.getStackTrace());
-    Stream.of(error.getSuppressed()).forEach(reported::addSuppressed);
-    return reported;
-  }
-
-  /**
-   * Adds this report to an error whose message cannot be changed, and prints it, as a summary omits
-   * it there.
-   */
+  /** Adds this report to the stack trace of an error whose message cannot be changed. */
   void suppressIn(Throwable error) {
-    String text = text();
-    if (!text.isEmpty()) {
-      error.addSuppressed(new ScenarioHint(text));
-      System.err.println(test + " has failed" + text);
+    List<String> lines = lines();
+    if (!lines.isEmpty()) {
+      error.addSuppressed(new ScenarioHint(ClusterAssertionError.indented(lines)));
     }
   }
 
-  private String text() {
+  /** Saves the scenario, and returns the explanation and the name of the file. */
+  List<String> lines() {
     var lines = new ArrayList<String>();
     try {
       Replay replay = Replay.of(recorded, check, failedNanos);
@@ -86,7 +73,7 @@ final class FailureReport {
       // This must not hide the failure of the test.
       lines.add("the scenario could not be saved: " + unsaved);
     }
-    return lines.stream().map(line -> "\n  " + line).collect(Collectors.joining());
+    return lines;
   }
 
   private List<String> save(Replay replay, Path directory) throws IOException {
@@ -111,7 +98,7 @@ final class FailureReport {
   private String sameness() {
     return isOwn()
         ? "it reaches the same state at %s, but passes, because it lacks the line of Java that failed"
-            .formatted(Durations.format(failedNanos))
+            .formatted(VirtualTimes.clock(failedNanos))
         : "it fails in the same way";
   }
 

@@ -23,6 +23,9 @@ public final class FaultTimeline {
   private final List<TimelineEntry> entries;
   private final Optional<ClusterLayout> cluster;
 
+  /** Not part of the value: jqwik passes nothing else from a failed try to the shrinking thread. */
+  private volatile List<TimelineEntry> blamed = List.of();
+
   FaultTimeline(List<TimelineEntry> entries) {
     this(entries, Optional.empty());
   }
@@ -81,6 +84,16 @@ public final class FaultTimeline {
 
   List<TimelineEntry> entries() {
     return entries;
+  }
+
+  /** Notes the entries that a failure under this timeline needs. */
+  void blame(List<TimelineEntry> needed) {
+    blamed = needed;
+  }
+
+  /** Returns those entries; none if they are not known. */
+  List<TimelineEntry> blamed() {
+    return blamed;
   }
 
   @Override

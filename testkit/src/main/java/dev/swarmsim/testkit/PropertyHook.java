@@ -1,6 +1,8 @@
 package dev.swarmsim.testkit;
 
 import java.util.List;
+import java.util.Optional;
+import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.AroundTryHook;
 import net.jqwik.api.lifecycle.CannotFindStoreException;
@@ -30,7 +32,8 @@ public final class PropertyHook implements AroundPropertyHook, AroundTryHook {
   @Override
   public PropertyExecutionResult aroundProperty(
       PropertyLifecycleContext context, PropertyExecutor property) {
-    var running = new RunningProperty(context.targetMethod(), context.extendedLabel());
+    boolean shrinks = !context.attributes().shrinking().equals(Optional.of(ShrinkingMode.OFF));
+    var running = new RunningProperty(context.targetMethod(), context.extendedLabel(), shrinks);
     Store.create(RunningProperty.class, Lifespan.PROPERTY, () -> running);
     return running.end(property.execute());
   }

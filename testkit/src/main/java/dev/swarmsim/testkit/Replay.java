@@ -2,7 +2,7 @@ package dev.swarmsim.testkit;
 
 import dev.swarmsim.server.observed.RecordingSecrets;
 import dev.swarmsim.server.saved.SecretFreeScenario;
-import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.RunResult;
@@ -104,7 +104,7 @@ record Replay(String yaml, Optional<ScenarioSpec> scenario, Optional<String> dif
     }
     return Optional.of(
         "at %s it fails \"%s\" with: %s"
-            .formatted(Durations.format(brokenNanos), broken.name(), broken.detail()));
+            .formatted(VirtualTimes.clock(brokenNanos), broken.name(), broken.detail()));
   }
 
   private static Optional<String> compareState(

@@ -24,6 +24,7 @@ import org.opentest4j.TestAbortedException;
 final class RunningProperty {
   private final Method method;
   private final String test;
+  private final boolean shrinks;
   private final PropertyCoverage coverage;
 
   /** Weak, because shrinking drops most failures. */
@@ -32,7 +33,7 @@ final class RunningProperty {
 
   // jqwik shrinks on another thread.
   private volatile Optional<Failure> smallest = Optional.empty();
-  private volatile Optional<FailureCause> cause = Optional.empty();
+  private volatile FailureCause cause = FailureCause.UNKNOWN;
   private volatile boolean shrinking;
   private volatile boolean ended;
 
@@ -57,7 +58,8 @@ final class RunningProperty {
     }
   }
 
-  RunningProperty(Method method, String label) {
+  RunningProperty(Method method, String label, boolean shrinks) {
+    this.shrinks = shrinks;
     this.method = method;
     this.test = FailureFiles.name(method.getDeclaringClass().getName(), method.getName());
     this.coverage = new PropertyCoverage(label);
@@ -90,13 +92,13 @@ final class RunningProperty {
     if (before.isPresent() && !before.get().signature().equals(signature)) {
       return TryExecutionResult.satisfied();
     }
-    if (before.isPresent()) {
-      if (cause.isEmpty()) {
-        cause = Optional.of(FailureCause.of(before.get().report()));
-      }
-      if (!cause.get().isCauseOf(report)) {
-        return TryExecutionResult.satisfied();
-      }
+    if (before.isPresent() && !cause.isCauseOf(report)) {
+      return TryExecutionResult.satisfied();
+    }
+    if (before.isEmpty() && shrinks) {
+      // jqwik's time limit for shrinking begins only after this try.
+      cause = FailureCause.of(report);
+      current.clusters().forEach(cluster -> cluster.steps().blame(cause.stepIds()));
     }
     List<Long> seeds = current.clusters().stream().map(SteppedCluster::seed).toList();
     smallest = Optional.of(new Failure(new ArrayList<>(parameters), signature, seeds, report));
@@ -152,8 +154,8 @@ final class RunningProperty {
     }
     // At the time limit, jqwik's result may be older than the last failure.
     FailureReport report = reports.getOrDefault(error, last.get().report());
-    if (error.getClass() == AssertionError.class && error.getCause() == null && !report.isOwn()) {
-      return report.appendTo((AssertionError) error);
+    if (error instanceof ClusterAssertionError own && !report.isOwn()) {
+      return own.explainedBy(report.lines());
     }
     report.suppressIn(error);
     return error;

@@ -45,9 +45,23 @@ record ShrinkableTimeline(
             () -> each(this::shorter),
             () -> each(ShrinkableTimeline::simpler),
             () -> each(ShrinkableTimeline::earlier));
-    return IntStream.range(0, passes.size())
-        .mapToObj(i -> (firstPass + i) % passes.size())
-        .flatMap(pass -> passes.get(pass).get().map(entries -> variant(entries, pass)));
+    return Stream.concat(
+        onlyBlamed().map(entries -> variant(entries, 0)),
+        IntStream.range(0, passes.size())
+            .mapToObj(i -> (firstPass + i) % passes.size())
+            .flatMap(pass -> passes.get(pass).get().map(entries -> variant(entries, pass))));
+  }
+
+  /** Keeps only the entries that the failure's explanation blames, and then the commands too. */
+  private Stream<List<TimelineEntry>> onlyBlamed() {
+    List<TimelineEntry> blamed = value.blamed();
+    List<TimelineEntry> withCommands =
+        Stream.concat(blamed.stream(), value.entries().stream().filter(TimelineEntry::isCommand))
+            .distinct()
+            .toList();
+    return Stream.of(blamed, withCommands)
+        .distinct()
+        .filter(entries -> !blamed.isEmpty() && entries.size() < value.entries().size());
   }
 
   private Shrinkable<FaultTimeline> variant(List<TimelineEntry> entries, int pass) {

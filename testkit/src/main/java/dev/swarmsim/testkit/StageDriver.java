@@ -1,6 +1,6 @@
 package dev.swarmsim.testkit;
 
-import dev.swarmsim.simulator.base.text.Durations;
+import dev.swarmsim.simulator.base.text.VirtualTimes;
 import dev.swarmsim.simulator.run.CheckResult;
 import dev.swarmsim.simulator.run.RunLogLine;
 import dev.swarmsim.simulator.run.RunOptions;
@@ -22,11 +22,10 @@ import dev.swarmsim.simulator.scenario.expression.WorkloadName;
 import dev.swarmsim.simulator.scenario.read.Vocabularies;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** What stepped and served clusters share: conditions, warnings, and the log in a failure. */
 final class StageDriver {
@@ -211,22 +210,17 @@ final class StageDriver {
     }
   }
 
-  AssertionError failure(WorldStage stage, String text) {
-    return new AssertionError(
-        "%s%n  at %s of virtual time, seed %s; last log lines:%n%s"
-            .formatted(
-                text,
-                Durations.format(stage.nowNanos() - beganNanos),
-                seed,
-                log.stream().map(this::line).collect(Collectors.joining("\n"))));
+  ClusterAssertionError failure(WorldStage stage, String text) {
+    var lines = new ArrayList<String>();
+    lines.add(
+        "at %s of virtual time, seed %s; last log lines:".formatted(time(stage.nowNanos()), seed));
+    for (RunLogLine line : log) {
+      lines.add("%10s  %-4s %s".formatted(time(line.timeNanos()), line.node(), line.text()));
+    }
+    return new ClusterAssertionError(text, lines, PropertyTry.current().isPresent());
   }
 
-  private String line(RunLogLine line) {
-    return String.format(
-        Locale.ROOT,
-        "  %10.3f s  %-4s %s",
-        (line.timeNanos() - beganNanos) / 1e9,
-        line.node(),
-        line.text());
+  private String time(long timeNanos) {
+    return VirtualTimes.clock(timeNanos - beganNanos);
   }
 }

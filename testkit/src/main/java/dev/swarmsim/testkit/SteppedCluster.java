@@ -75,11 +75,9 @@ final class SteppedCluster {
   }
 
   static SteppedCluster start(ScenarioSpec scenario, RunOptions options) {
-    // Like a campaign, a property skips the encoding of messages, which leaves the trace as it is.
-    boolean direct =
-        PropertyTry.current().isPresent() && scenario.network().equals(NetworkModel.standard());
+    NetworkModel given = scenario.network();
     NetworkModel network =
-        direct ? scenario.network().over(NetworkModel.Wire.DIRECT) : scenario.network();
+        PropertyTry.current().isPresent() ? given.over(given.wireOfManyRuns()) : given;
     var cluster = new SteppedCluster(scenario.but().network(network).build(), options);
     cluster.stage.afterEachEvent(cluster::throwFailedStep);
     PropertyTry.current()

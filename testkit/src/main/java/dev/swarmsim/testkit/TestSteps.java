@@ -10,8 +10,11 @@ import dev.swarmsim.simulator.scenario.FaultCatalogue;
 import dev.swarmsim.simulator.scenario.FaultKind;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -26,16 +29,31 @@ final class TestSteps {
   private final List<ScheduledStep> faults = new ArrayList<>();
   private final List<ScheduledStep> commands = new ArrayList<>();
   private final List<Played> played = new ArrayList<>();
+  private final IdentityHashMap<FaultTimeline, List<Played>> byTimeline = new IdentityHashMap<>();
   private int ids;
   private int timelines;
 
   /** An entry of a timeline and its step. A waiting fault has no step until its moment comes. */
   static final class Played {
     final TimelineEntry entry;
+    private final long originNanos;
     Optional<ScheduledStep> step = Optional.empty();
 
-    Played(TimelineEntry entry) {
+    Played(TimelineEntry entry, long originNanos) {
       this.entry = entry;
+      this.originNanos = originNanos;
+    }
+
+    /** Returns the entry with a fixed time, since its moment may come only after other faults. */
+    private TimelineEntry standingAlone() {
+      Step began = step.orElseThrow().step();
+      long millis = TimeUnit.NANOSECONDS.toMillis(began.atNanos() - originNanos);
+      return entry.moment().isEmpty()
+          ? entry
+          : entry
+              .waitingFor(Optional.empty())
+              .at(TimeUnit.MILLISECONDS.toNanos(millis))
+              .doing(began.action());
     }
 
     boolean hadEffect() {
@@ -81,7 +99,7 @@ final class TestSteps {
     var entries = new ArrayList<Played>();
     for (TimelineEntry entry : timeline.entries()) {
       String id = entry.origin().map(origin -> prefix + origin.id()).orElseGet(this::nextId);
-      var one = new Played(entry);
+      var one = new Played(entry, originNanos);
       entries.add(one);
       if (entry.moment().isEmpty() && entry.hitsAnyWorkload()) {
         stage
@@ -96,7 +114,19 @@ final class TestSteps {
       }
     }
     played.addAll(entries);
+    byTimeline.put(timeline, entries);
     return entries;
+  }
+
+  /** Notes in each timeline which of its entries have become these steps. */
+  void blame(Set<String> stepIds) {
+    byTimeline.forEach((timeline, entries) ->
+        timeline.blame(
+            entries.stream()
+                .filter(one ->
+                    one.step.flatMap(own -> own.step().id()).filter(stepIds::contains).isPresent())
+                .map(Played::standingAlone)
+                .toList()));
   }
 
   private void requireSameNodes(ClusterLayout drawnFor) {

@@ -50,6 +50,18 @@ class ClaimsTest {
     assertTrue(shrunk.entries().size() <= 3, shrunk.toString());
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 3, 5})
+  void shrinkingBeginsWithTheBlamedFaultAndReportsOnce(long seed) {
+    PropertyRun run = firstFailure("singleTaskNeverRunsTwice", seed);
+
+    List<FaultTimeline> step = run.firstShrinkingStep();
+    assertEquals(1, step.getLast().entries().size(), step.toString());
+    for (String part : List.of("That is because", "scenario: ", "last log lines")) {
+      assertEquals(2, run.text().split(part, -1).length, run.text());
+    }
+  }
+
   /**
    * The rarest failures are in 4 % of the tries, so 100 tries miss one in 2 % of the runs. A second
    * seed keeps a change of traces from failing this test by chance.

@@ -38,6 +38,18 @@ class FailureReportTest {
   }
 
   @Test
+  void reasonComesBeforeTheLogAndAllTimesAreOfTheClock() {
+    swarm.inject("{crash: w1}").runFor(ofSeconds(70));
+
+    List<String> lines = message(() -> swarm.expect("up(w1)")).lines().toList();
+
+    assertContains("The condition has been false since 0:0", lines.get(1));
+    assertEquals(
+        1, lines.stream().filter(line -> line.matches("  at 1:1\\d\\.\\d{3} of .*")).count());
+    assertTrue(lines.getLast().matches(" +0:\\d\\d\\.\\d{3}  .*"), lines.getLast());
+  }
+
+  @Test
   void failedCommandFailsInTheScenario() {
     assertEquals(1, swarm.dockerOn("w1", "node ls").exitCode());
 

@@ -1,27 +1,39 @@
 package dev.swarmsim.testkit;
 
-import java.util.Locale;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
-/** The program of {@code scripts/bench-properties}. */
+/**
+ * Runs one property for {@code scripts/bench}. That compiles this class against the testkit of any
+ * checkout, so the properties use only the API.
+ */
 final class PropertyBenchmark {
   private PropertyBenchmark() {}
 
+  @AddLifecycleHook(PropertyRun.Hook.class)
+  static class Failing extends Claims {
+    @Property
+    void taskNeverRunsTwice(@ForAll long seed, @ForAll("onSwarm") FaultTimeline faults) {
+      web(seed, "").alwaysUnder(faults, "running(web) <= 1");
+    }
+
+    @Property
+    void podNeverRunsTwice(@ForAll long seed, @ForAll("onKubernetes") FaultTimeline faults) {
+      deployment(seed, 1).alwaysUnder(faults, "running(web) <= 1");
+    }
+  }
+
+  /** Takes the name of a property and its tries. Fails unless the result is the usual one. */
   public static void main(String[] arguments) {
-    Class<?> claims = Boolean.parseBoolean(arguments[0]) ? TrueClaims.class : FalseClaims.class;
-    for (String name :
-        PropertyRun.names(claims).filter(one -> one.contains(arguments[2])).toList()) {
-      System.out.println(name);
-      for (int seed = 1; seed <= Integer.parseInt(arguments[1]); seed++) {
-        long startNanos = System.nanoTime();
-        PropertyRun run = PropertyRun.of(claims, name, seed, ShrinkingMode.BOUNDED);
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
-        String result =
-            run.passed()
-                ? String.format(Locale.ROOT, "passed, %.1f tries a second", run.tries() / seconds)
-                : "failed at try " + run.tries();
-        System.out.printf(Locale.ROOT, "  seed %d: %.1f s, %s%n", seed, seconds, result);
-      }
+    boolean holds = PropertyRun.names(TrueClaims.class).anyMatch(arguments[0]::equals);
+    System.setProperty(PropertyRun.TRIES, arguments[1]);
+    PropertyRun run =
+        PropertyRun.of(
+            holds ? TrueClaims.class : Failing.class, arguments[0], 1, ShrinkingMode.FULL);
+    if (run.falsified() == holds) {
+      throw new AssertionError("unusual result: " + run.text());
     }
   }
 }

@@ -82,7 +82,7 @@ class PropertyHookTest {
       assertEquals(PropertyExecutionResult.Status.FAILED, result.status());
       var test = (PropertyHookTest) context.testInstance();
       try (Stream<Path> files = Files.list(directory)) {
-        test.expected.accept(result.throwable().orElseThrow().getMessage(), files.toList());
+        test.expected.accept(result.throwable().orElseThrow().toString(), files.toList());
       }
       return result.mapToSuccessful();
     }

@@ -1,10 +1,14 @@
 package dev.swarmsim.testkit;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.lang.reflect.Method;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import net.jqwik.api.Property;
+import net.jqwik.api.Shrinkable;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.LifecycleContext;
@@ -27,6 +31,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * Hook}.
  */
 final class PropertyRun implements TestExecutionListener {
+  /** A system property that overrides the number of tries. */
+  static final String TRIES = "swarmsim.tries";
+
   private static final ThreadLocal<PropertyRun> CURRENT = new ThreadLocal<>();
 
   private final long seed;
@@ -90,9 +97,19 @@ final class PropertyRun implements TestExecutionListener {
     return (FaultTimeline) result.falsifiedParameters().orElseThrow().getLast();
   }
 
-  /** Returns its error, reports and warnings. */
+  /** Returns the timeline of the first failure, and the first variant that shrinking tries. */
+  List<FaultTimeline> firstShrinkingStep() {
+    Shrinkable<Object> original = result.originalSample().orElseThrow().shrinkables().getLast();
+    return Stream.concat(Stream.of(original), original.shrink().limit(1))
+        .map(one -> (FaultTimeline) one.value())
+        .toList();
+  }
+
+  /** Returns its stack trace, reports and warnings. */
   String text() {
-    return error.map(one -> one + "\n").orElse("") + printed;
+    var trace = new StringWriter();
+    error.ifPresent(one -> one.printStackTrace(new PrintWriter(trace)));
+    return trace.toString() + printed;
   }
 
   @Override
@@ -129,6 +146,7 @@ final class PropertyRun implements TestExecutionListener {
       PropertyRun run = CURRENT.get();
       context.attributes().setSeed(Long.toString(run.seed));
       context.attributes().setShrinking(run.shrinking);
+      Optional.ofNullable(Integer.getInteger(TRIES)).ifPresent(context.attributes()::setTries);
       run.result = property.execute();
       return run.result;
     }

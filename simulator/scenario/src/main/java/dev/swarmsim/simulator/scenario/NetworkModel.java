@@ -36,6 +36,14 @@ public record NetworkModel(Distribution delay, Wire wire, Optional<Datagrams> da
     return new NetworkModel(delay, other, datagrams);
   }
 
+  /**
+   * Returns the wire for work that takes many runs. The trace is the same on both, so a standard
+   * network then skips the encoding of messages.
+   */
+  public Wire wireOfManyRuns() {
+    return equals(standard()) ? Wire.DIRECT : wire;
+  }
+
   /** The transport implementation. */
   public enum Wire {
     /** Netty's pipelines, bytes and frames as on real sockets. */
