@@ -21,7 +21,19 @@ search="$search $huge_pages"
 # Tried without gain: a cache at a fixed address, Netty without JFR or pools, eager compilation.
 # Pattern switches and record methods without invokedynamic save a fourteenth, too little to rewrite class files.
 short='-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2'
-case ${1:-help} in
+
+# A search may be short too. It starts this launcher again if it is not; see JitChoice.
+# That reads its scenarios twice, which a pipe does not allow.
+work=${1:-help}
+case "${SWARMSIM_LONG_SEARCH:-}$*" in
+  *' --time'* | */dev/* | */proc/*) ;;
+  'fuzz '*--seeds* | 'shrink '* | 'cause '*) work=undecided ;;
+  'quorum '*[7-9]*) ;;
+  'quorum '*) work=short ;;
+esac
+launcher=
+case $work in
+  undecided) tuning="$short $huge_pages" launcher=-Dswarmsim.launcher=$0 ;;
   fuzz | cause) tuning="$search -XX:CICompilerCount=6" ;;
   shrink | survive | sweep) tuning=$search ;;
   quorum | serve) tuning= ;;
@@ -45,7 +57,7 @@ if [ -s "$cache" ]; then
   classes=-XX:AOTCache=$cache
   # The cache also records that a short run needed no optimising compiler. A campaign that
   # follows this record is a third slower in its first minute; shorter searches are faster.
-  [ "${1:-}" != fuzz ] || tuning="$tuning -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+  [ "$work" != fuzz ] || tuning="$tuning -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
 fi
 
 terminals=
@@ -58,5 +70,5 @@ name=$0
 [ "$(command -v swarmsim || true)" = "$0" ] && name=swarmsim
 
 # shellcheck disable=SC2086
-exec "$java" $collector $tuning ${classes:+"$classes"} -Xlog:disable \
+exec "$java" $collector $tuning ${classes:+"$classes"} ${launcher:+"$launcher"} -Xlog:disable \
   -Dswarmsim.command="$name" -Dswarmsim.terminals="$terminals" ${SWARMSIM_JVM:-} -jar "$jar" "$@"

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 
 /**
  * The commands from which the launchers' AOT cache is written. The JVM archives the classes that
- * they use, so they cover both orchestrators, advice, and both ways into {@code run}: a file, and a
- * built-in name with an option.
+ * they use, so they cover both orchestrators, advice, a campaign, and both ways into {@code run}: a
+ * file, and a built-in name with an option.
  */
 final class StartTraining {
   private StartTraining() {}
@@ -17,6 +17,7 @@ final class StartTraining {
     String cluster = Path.of(arguments[0], "docs", "examples", "shop.cluster").toString();
     boolean usual = Main.run("run", scenario) == ExitCode.SUCCESS;
     usual &= Main.run("run", "k8s-leader-lost", "--seed", "42") == ExitCode.SUCCESS;
+    usual &= Main.run("fuzz", "leader-crash", "--seeds", "1..2") == ExitCode.SUCCESS;
     usual &=
         Main.run(
                 "plan",

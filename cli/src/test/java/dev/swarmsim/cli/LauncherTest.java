@@ -208,6 +208,22 @@ class LauncherTest {
   }
 
   @Test
+  void campaignWithSeedsBeginsWithoutTheOptimisingCompiler() throws Exception {
+    tree.jdk("fit", "25");
+
+    String first = tree.start("fuzz", "drain", "--seeds", "1..100").out();
+    String timed = tree.start("fuzz", "--seeds", "1..100", "--time", "1m").out();
+    tree.set("SWARMSIM_LONG_SEARCH", "1");
+    String again = tree.start("fuzz", "drain", "--seeds", "1..100").out();
+
+    for (String option : List.of("-XX:TieredStopAtLevel=1", "-Dswarmsim.launcher=")) {
+      assertTrue(first.contains(option), first);
+      assertFalse(timed.contains(option), timed);
+      assertFalse(again.contains(option), again);
+    }
+  }
+
+  @Test
   void usersJvmOptionsReplaceThoseThatConflict() throws Exception {
     tree.jdk("fit", "25");
     tree.start("version");

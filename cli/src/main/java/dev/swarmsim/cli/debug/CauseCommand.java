@@ -3,6 +3,7 @@ package dev.swarmsim.cli.debug;
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.JitChoice;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.Version;
 import dev.swarmsim.cli.input.RerunNotice;
@@ -97,6 +98,8 @@ public final class CauseCommand extends CliCommand {
       throw new ParameterException(
           spec.commandLine(), "--rolls must be at least 1 and --points at least 2");
     }
+    JitChoice.make(
+        spec, () -> List.of(selection.scenario(simulator, _ -> {})), points * (rolls / 2.0));
     html.ifPresent(ReportSink::requireWritable);
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
     RerunNotice notice = selection.notice();
@@ -141,8 +144,8 @@ public final class CauseCommand extends CliCommand {
   }
 
   private ReseededRun reseeded(ScenarioSpec scenario, RunOptions options) {
-    return reseed ->
-        new WorldTrial(simulator::run, options.rerolled(reseed)).run(scenario).failure();
+    RunOptions quick = options.withWire(scenario.network().wireOfManyRuns());
+    return reseed -> new WorldTrial(simulator::run, quick.rerolled(reseed)).run(scenario).failure();
   }
 
   private void report(ScenarioSpec scenario, Cause cause, List<RunLogLine> log) {

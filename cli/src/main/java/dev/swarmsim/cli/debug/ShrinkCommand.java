@@ -3,6 +3,7 @@ package dev.swarmsim.cli.debug;
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.JitChoice;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.input.RerunNotice;
@@ -22,10 +23,13 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.commandline.DockerCommandLine;
 import dev.swarmsim.simulator.scenario.write.ScenarioWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Reduces a failing scenario to a small one that fails alike. */
 @picocli.CommandLine.Command(
@@ -43,6 +47,10 @@ import picocli.CommandLine.Option;
       "  swarmsim shrink failing.yaml --wall 10m --jobs 1"
     })
 public final class ShrinkCommand extends CliCommand {
+  private static final int USUAL_RUNS = 200;
+
+  @Spec private CommandSpec spec;
+
   @Mixin private RunSelection selection;
   @Mixin private SearchOptions searchOptions;
 
@@ -62,6 +70,7 @@ public final class ShrinkCommand extends CliCommand {
 
   @Override
   public Integer call() throws ScenarioException {
+    JitChoice.make(spec, () -> List.of(selection.scenario(simulator, _ -> {})), USUAL_RUNS);
     ScenarioSpec scenario = selection.scenario(simulator, this::printError);
     RunOptions options = selection.options();
     compare(scenario, options);

@@ -163,7 +163,7 @@ public final class RunCommand extends CliCommand {
               .formatted(scenario.name()));
     }
     try (var sink = reporting.open(this)) {
-      return new Marking(scenario, simulator.reader(), context, System::nanoTime)
+      return new Marking(scenario, simulator.reader(), context)
           .run(links, reporting.format() == ReportFormat.JSON, sink);
     }
   }

@@ -171,7 +171,7 @@ final class ScenarioBatch {
     if (result.held()
         && options.untilNanos().isEmpty()
         && ExerciseAttack.appliesTo(scenario)
-        && (single || !isShipped(scenario))) {
+        && ((single && verbose) || result.seed() != scenario.seed() || !isShipped(scenario))) {
       result = attack(scenario, result, printsLog ? lines : _ -> {});
     }
     tables.forEach(new TextReport(paint, lines)::table);

@@ -3,6 +3,7 @@ package dev.swarmsim.cli.testing.answers;
 import dev.swarmsim.cli.input.ScenarioLink;
 import dev.swarmsim.simulator.base.text.Prose;
 import dev.swarmsim.simulator.base.text.VirtualTimes;
+import dev.swarmsim.simulator.base.time.EventQueue;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.runner.exercise.ExerciseMatch;
 import dev.swarmsim.simulator.runner.verdict.ExerciseVerdict;
@@ -24,7 +25,7 @@ final class Marker {
   enum Result {
     PASSED,
     FAILED,
-    /** The run took too long, or a goal could not be judged. */
+    /** The run has too many events, or a goal could not be judged. */
     UNDECIDED,
     /** There is no answer that could be played. */
     INVALID
@@ -40,20 +41,29 @@ final class Marker {
       Optional<List<String>> met,
       List<String> remarks) {}
 
+  /** Twice the events of an answer that lasts for a whole day on a small Kubernetes cluster. */
+  static final long MAX_EVENTS = 5_000_000;
+
   private final ScenarioSpec scenario;
   private final Exercise exercise;
   private final ScenarioReader reader;
+  private final long maxEvents;
 
-  Marker(ScenarioSpec scenario, ScenarioReader reader) {
+  /**
+   * @param maxEvents ends a run as undecided. It is no real time, so that a mark is the same on
+   *     every machine
+   */
+  Marker(ScenarioSpec scenario, ScenarioReader reader, long maxEvents) {
+    this.maxEvents = maxEvents;
     this.scenario = scenario;
     this.exercise = scenario.exercise().orElseThrow();
     this.reader = reader;
   }
 
   /**
-   * @param givesUp ends a run that takes too long
+   * @param interrupted ends the run early
    */
-  Mark mark(AnswerFiles.HandedIn handedIn, BooleanSupplier givesUp) {
+  Mark mark(AnswerFiles.HandedIn handedIn, BooleanSupplier interrupted) {
     ScenarioLink link;
     ScenarioSpec theirs;
     try {
@@ -79,7 +89,7 @@ final class Marker {
       return invalid("it is the link to the exercise itself, without an answer");
     }
     try {
-      return withRemark(match, play(answer.get(), link, match, givesUp));
+      return withRemark(match, play(answer.get(), link, match, interrupted));
     } catch (RuntimeException | OutOfMemoryError | StackOverflowError failure) {
       // One student's commands must not abort the marking of the other answers.
       return new Mark(
@@ -109,17 +119,20 @@ final class Marker {
   }
 
   private Mark play(
-      Exercise.Answer answer, ScenarioLink link, ExerciseMatch match, BooleanSupplier givesUp) {
+      Exercise.Answer answer, ScenarioLink link, ExerciseMatch match, BooleanSupplier interrupted) {
     ScenarioSpec answered = scenario.with(exercise.answeredBy(answer));
-    ScenarioRun run = ScenarioRun.open(answered, RunOptions.DEFAULT);
+    ScenarioRun run =
+        ScenarioRun.open(
+            answered, RunOptions.DEFAULT.withWire(scenario.network().wireOfManyRuns()));
+    EventQueue queue = run.stage().cluster().infrastructure().queue();
     Optional<String> hash = Optional.empty();
     do {
       if (hash.isEmpty() && run.stage().nextNanos() > answer.untilNanos()) {
         hash = Optional.of(run.stage().traceHash());
       }
-      if (givesUp.getAsBoolean()) {
+      if (queue.executed() > maxEvents || interrupted.getAsBoolean()) {
         String why =
-            "its run takes too long, and was stopped at %s; run its link alone to wait for it"
+            "its run has too many events, and was stopped at %s; run its link alone to wait for it"
                 .formatted(VirtualTimes.clock(run.stage().nowNanos()));
         return new Mark(Result.UNDECIDED, Optional.of(answer), Optional.empty(), List.of(why));
       }

@@ -15,16 +15,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Marks all answers to an exercise, and reports a row for each. */
 public final class Marking {
-  /** Real-time limit for one answer. An hour of simulated Kubernetes takes a few seconds. */
-  private static final long MAX_NANOS = TimeUnit.MINUTES.toNanos(1);
-
   private static final int MAX_NAME_LENGTH = 60;
   private static final int MAX_REMARK_LENGTH = 300;
 
@@ -33,7 +28,6 @@ public final class Marking {
   private final ScenarioSpec scenario;
   private final Marker marker;
   private final CliContext context;
-  private final LongSupplier clock;
   private final List<Row> rows = new ArrayList<>();
   private final List<String> headings = new ArrayList<>();
 
@@ -41,26 +35,17 @@ public final class Marking {
    * Prepares the marking of one exercise.
    *
    * @param scenario the teacher's scenario, which must have an exercise
-   * @param clock the real clock, in nanoseconds
    */
-  public Marking(
-      ScenarioSpec scenario, ScenarioReader reader, CliContext context, LongSupplier clock) {
+  public Marking(ScenarioSpec scenario, ScenarioReader reader, CliContext context) {
     this.scenario = scenario;
-    this.marker = new Marker(scenario, reader);
+    this.marker = new Marker(scenario, reader, Marker.MAX_EVENTS);
     this.context = context;
-    this.clock = clock;
   }
 
   /** Marks the answers at a path, prints the report, and returns the exit code. */
   public int run(Path answers, boolean asJson, ReportSink sink) {
     for (AnswerFiles.HandedIn handedIn : AnswerFiles.read(answers, this::note)) {
-      long beganNanos = clock.getAsLong();
-      Marker.Mark mark =
-          marker.mark(
-              handedIn,
-              () ->
-                  clock.getAsLong() - beganNanos > MAX_NANOS
-                      || context.interrupted().getAsBoolean());
+      Marker.Mark mark = marker.mark(handedIn, context.interrupted());
       if (context.interrupted().getAsBoolean()) {
         return ExitCode.INTERRUPTED;
       }

@@ -5,6 +5,7 @@ import dev.swarmsim.cli.ci.JUnitXml;
 import dev.swarmsim.cli.command.CliCommand;
 import dev.swarmsim.cli.command.CliContext;
 import dev.swarmsim.cli.command.ExitCode;
+import dev.swarmsim.cli.command.JitChoice;
 import dev.swarmsim.cli.command.Simulator;
 import dev.swarmsim.cli.command.UserErrorException;
 import dev.swarmsim.cli.command.Version;
@@ -17,6 +18,8 @@ import dev.swarmsim.cli.text.ShardConverter;
 import dev.swarmsim.simulator.base.stored.Build;
 import dev.swarmsim.simulator.campaign.DefaultCampaign;
 import dev.swarmsim.simulator.campaign.Shard;
+import dev.swarmsim.simulator.scenario.ScenarioException;
+import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.SeedRange;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,8 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Runs a campaign: scenarios with many seeds, with the failures grouped by kind. */
@@ -132,6 +137,8 @@ public final class FuzzCommand extends CliCommand {
 
   @Mixin private ReportOptions reporting;
 
+  @Spec private CommandSpec spec;
+
   private final Simulator simulator;
   private final CliContext context;
 
@@ -152,6 +159,9 @@ public final class FuzzCommand extends CliCommand {
       throw new UserErrorException(
           ExitCode.USAGE, "--resume needs --out DIR, the directory with the saved results");
     }
+    seeds.ifPresent(
+        range -> JitChoice.make(spec, this::scenarios, 1.0 + range.last() - range.first()));
+
     FuzzOutcome outcome;
     try (var sink = reporting.open(this)) {
       outcome = merge ? new FuzzMerge(context, sameScenarios).merge(named) : run();
@@ -170,6 +180,21 @@ public final class FuzzCommand extends CliCommand {
       throw outcome.writeError().get();
     }
     return context.interrupted().getAsBoolean() ? ExitCode.INTERRUPTED : outcome.exitCode();
+  }
+
+  private List<ScenarioSpec> scenarios() throws ScenarioException {
+    var loader = new ScenarioLoader(simulator.reader(), _ -> {});
+    var scenarios = new ArrayList<ScenarioSpec>();
+    for (Path file : files()) {
+      scenarios.add(loader.read(file));
+    }
+    return scenarios;
+  }
+
+  private List<Path> files() {
+    return named.isEmpty()
+        ? List.of(Path.of(DefaultCampaign.NAME))
+        : ScenarioLoader.files(named).stream().map(SwarmWithFaults::nameFor).toList();
   }
 
   private int printStatus() {
@@ -199,10 +224,6 @@ public final class FuzzCommand extends CliCommand {
       throw new UserErrorException(
           ExitCode.USAGE, "--failures must be at least 1 and --time longer than 0s");
     }
-    List<Path> files =
-        named.isEmpty()
-            ? List.of(Path.of(DefaultCampaign.NAME))
-            : ScenarioLoader.files(named).stream().map(SwarmWithFaults::nameFor).toList();
     var progress =
         new FuzzProgress(context.errorsAreTerminal(), this::printError, System::nanoTime);
     var runner =
@@ -220,7 +241,7 @@ public final class FuzzCommand extends CliCommand {
             new ScenarioLoader(simulator.reader(), this::printError),
             context,
             progress);
-    return runner.run(files);
+    return runner.run(files());
   }
 
   /** Parses a seed range or a commit hash. */

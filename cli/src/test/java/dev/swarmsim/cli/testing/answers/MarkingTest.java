@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -255,16 +254,15 @@ class MarkingTest {
   }
 
   @Test
-  void anEndlessAnswerIsStopped() throws ScenarioException {
+  void anEndlessAnswerIsStoppedByItsEvents() throws ScenarioException {
     ScenarioReader reader = ScenarioRunner.reader();
     String endless = link(answer("while true; do docker ps; done", "24h"));
-    var events = new AtomicInteger();
 
     Marker.Mark mark =
-        new Marker(reader.read("own", EXERCISE), reader)
+        new Marker(reader.read("own", EXERCISE), reader, 3_000)
             .mark(
                 new AnswerFiles.HandedIn("list", "", () -> ScenarioLink.read(endless)),
-                () -> events.incrementAndGet() > 3_000);
+                () -> false);
 
     assertEquals(Marker.Result.UNDECIDED, mark.result());
   }

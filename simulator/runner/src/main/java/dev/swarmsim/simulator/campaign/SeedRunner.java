@@ -71,7 +71,7 @@ final class SeedRunner {
       Map<String, String> untested) {
     long began = nanoClock.getAsLong();
     try {
-      ScenarioRun run = ScenarioRun.open(scenario, options.withSeed(seed).watchedBy(reasons));
+      ScenarioRun run = ScenarioRun.open(scenario, first(scenario, seed).watchedBy(reasons));
       RunResult result = run.finish();
       // What a scenario that is meant to fail leaves untested does not matter.
       if (scenario.verdict() instanceof ExpectedVerdict.Holds) {
@@ -113,20 +113,27 @@ final class SeedRunner {
     return Math.floorMod(seed, REPEATED_ONE_IN) == (hash * REPEATED_ONE_IN) >>> Integer.SIZE;
   }
 
+  /** Returns the options of a seed's first run. */
+  private RunOptions first(ScenarioSpec scenario, long seed) {
+    return options
+        .withSeed(seed)
+        .withWire(options.wire().orElse(scenario.network().wireOfManyRuns()));
+  }
+
   private static RunResult once(ScenarioSpec scenario, RunOptions options) {
     return ScenarioRunner.run(scenario, options);
   }
 
-  private Optional<Failure> differs(ScenarioSpec scenario, long seed, RunResult first) {
-    Wire wire = options.wire().orElse(scenario.network().wire());
+  private Optional<Failure> differs(ScenarioSpec scenario, long seed, RunResult result) {
+    Wire wire = first(scenario, seed).wire().orElseThrow();
     Wire other = wire == Wire.NETTY ? Wire.DIRECT : Wire.NETTY;
     RunOptions again = options.withSeed(seed).withWire(other);
     RunResult second = once(scenario, again);
-    if (first.traceHash().equals(second.traceHash())) {
+    if (result.traceHash().equals(second.traceHash())) {
       return Optional.empty();
     }
     String where =
-        Determinism.prove(scenario, options.withSeed(seed), again)
+        Determinism.prove(scenario, first(scenario, seed), again)
             .difference()
             .map(difference ->
                 String.join("\n", difference.lines(wire.toString(), other.toString())))
@@ -134,7 +141,7 @@ final class SeedRunner {
     return Optional.of(
         Failure.of(
             DETERMINISM,
-            Math.min(first.virtualNanos(), second.virtualNanos()),
+            Math.min(result.virtualNanos(), second.virtualNanos()),
             "the same seed produced a different trace over the other wire\n" + where));
   }
 

@@ -7,6 +7,7 @@ import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.UntestedCheck;
 import dev.swarmsim.simulator.run.reason.FailureReason;
 import dev.swarmsim.simulator.runner.diagnosis.ReasonWatch;
+import dev.swarmsim.simulator.scenario.NetworkModel;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import java.util.List;
 import java.util.Optional;
@@ -79,10 +80,11 @@ final class Reruns {
       throw new ExhaustedException();
     }
     var reasons = new ReasonWatch();
+    NetworkModel.Wire wire = options.wire().orElse(scenario.network().wireOfManyRuns());
     runs++;
     events += EVENTS_PER_MACHINE * scenario.cluster().names().size();
     try {
-      RunResult result = ScenarioRunner.run(scenario, options.watchedBy(reasons));
+      RunResult result = ScenarioRunner.run(scenario, options.withWire(wire).watchedBy(reasons));
       events += result.events();
       return new Rerun(result.held(), result.checks(), reasons.failures(), reasons.untested());
     } catch (IllegalStateException | IllegalArgumentException unplayable) {

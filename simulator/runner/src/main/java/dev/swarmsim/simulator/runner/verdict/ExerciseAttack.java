@@ -8,6 +8,7 @@ import dev.swarmsim.simulator.run.cluster.SimCluster;
 import dev.swarmsim.simulator.run.evaluator.Scorecard;
 import dev.swarmsim.simulator.run.steps.Ledger;
 import dev.swarmsim.simulator.runner.exercise.ExercisePlay;
+import dev.swarmsim.simulator.scenario.Capability;
 import dev.swarmsim.simulator.scenario.Exercise;
 import dev.swarmsim.simulator.scenario.Goal;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
@@ -62,7 +63,8 @@ public record ExerciseAttack(List<Trial> trials) {
    * Runs the solution, and returns a task for each trial. The tasks share nothing, so a caller may
    * run them on several threads.
    */
-  public static List<Supplier<Trial>> plan(ScenarioSpec scenario, RunOptions options) {
+  public static List<Supplier<Trial>> plan(ScenarioSpec scenario, RunOptions given) {
+    RunOptions options = given.withWire(scenario.network().wireOfManyRuns());
     ScenarioRun solving = ScenarioRun.open(scenario, options);
     Optional<ExercisePlay> solved = solve(solving);
     if (solved.isEmpty()) {
@@ -119,6 +121,10 @@ public record ExerciseAttack(List<Trial> trials) {
     ScenarioRun run = ScenarioRun.open(damaged, options.watchedBy(observer));
     while (run.stage().nowNanos() < answer.untilNanos() && run.step()) {
       // The damage takes effect.
+    }
+    if (scenario.orchestrator().has(Capability.QUIET_TIME)) {
+      // Most damages last, and the cluster is then quiet for the whole wait.
+      run.stage().cluster().skipUntil(answer.untilNanos() + Exercise.WAIT_NANOS, _ -> {});
     }
     if (hasLoss(run) || solve(run).isEmpty()) {
       String reason =

@@ -188,7 +188,7 @@ public final class ExerciseVerdict {
         ScenarioRun.open(
             scenario.with(
                 exercise.answeredBy(new Exercise.Answer("", 0, exercise.startNanos(), List.of()))),
-            RunOptions.DEFAULT);
+            RunOptions.DEFAULT.withWire(scenario.network().wireOfManyRuns()));
     ExerciseVerdict other = idle.exercise().orElseThrow();
     while (!other.wasSolved() && idle.step()) {
       // Nothing is typed.
