@@ -9,12 +9,12 @@ const PREFIX = "/some/course/";
 const TYPES = {".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".txt": "text/plain"};
 
 /**
- * Returns the compressed files of a directory, by their paths.
+ * Returns the compressed files of a site by their paths, without its Maven repository.
  *
  * @param {string} directory
  */
 export function readSite(directory) {
-  const paths = readdirSync(directory, {recursive: true}).filter(path => statSync(join(directory, path)).isFile());
+  const paths = readdirSync(directory, {recursive: true}).filter(path => !path.startsWith("maven") && statSync(join(directory, path)).isFile());
   return new Map(paths.map(path => [path, gzipSync(readFileSync(join(directory, path)))]));
 }
 
