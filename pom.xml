@@ -103,6 +103,7 @@
 
     <!-- A module with code from protoc turns off the lint that this code fails. Error Prone has the same check, and skips generated code. -->
     <swarmsim.lints.more/>
+    <swarmsim.lints>all,-processing,-serial,-classfile,-options,-path${swarmsim.lints.more}</swarmsim.lints>
 
     <swarmsim.root>${maven.multiModuleProjectDirectory}</swarmsim.root>
   </properties>
@@ -498,7 +499,7 @@
             <failOnWarning>${swarmsim.warnings.fail}</failOnWarning>
             <compilerArgs>
               <arg>-parameters</arg>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path${swarmsim.lints.more}</arg>
+              <arg>-Xlint:${swarmsim.lints}</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -536,10 +537,11 @@
 
   <profiles>
     <profile>
-      <!-- For users: compiles no tests, and tolerates the warnings of a newer compiler. -->
+      <!-- For users: compiles no tests, and looks for no warnings, of which a newer compiler has more. -->
       <id>quick</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <swarmsim.lints>none</swarmsim.lints>
         <swarmsim.warnings.fail>false</swarmsim.warnings.fail>
       </properties>
     </profile>

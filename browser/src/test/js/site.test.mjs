@@ -2,12 +2,12 @@
 /* global document */
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
-import {after, test} from "node:test";
+import {after, test as always} from "node:test";
 import {deflateSync, gunzipSync, gzipSync, inflateSync} from "node:zlib";
 import {ARROW_DOWN, DrivenBrowser, ENTER} from "./driven-browser.mjs";
 import {readSite, serve} from "./static-server.mjs";
 
-const {SWARMSIM_SITE, SWARMSIM_BROWSER, SWARMSIM_SCREENSHOTS} = process.env;
+const {SWARMSIM_SITE, SWARMSIM_BROWSER, SWARMSIM_SCREENSHOTS, SWARMSIM_THIRD} = process.env;
 const files = readSite(SWARMSIM_SITE), site = await serve(files), browser = await DrivenBrowser.open(SWARMSIM_BROWSER);
 const {click, find, read, run, type} = browser;
 
@@ -15,6 +15,11 @@ after(async () => {
   site.close();
   await browser.close();
 });
+
+let tests = 0;
+
+/** Leaves out the tests of the other thirds. Those of stored data run `always`. @type {(name: string, body: (t: import("node:test").TestContext) => unknown) => unknown} */
+const test = (name, body) => (!SWARMSIM_THIRD || tests++ % 3 === Number(SWARMSIM_THIRD)) && always(name, body);
 
 /** @param {string} name */
 const picture = name => SWARMSIM_SCREENSHOTS && browser.screenshot(`${SWARMSIM_SCREENSHOTS}/${SWARMSIM_BROWSER}-${name}.png`);
@@ -390,7 +395,7 @@ test("a page never runs the modules of another version, and the stored copy stan
   assert.equal(await run(() => document.title), "next");
 });
 
-test("a link that 38a71d5 shared still shows its lost quorum", async () => {
+always("a link that 38a71d5 shared still shows its lost quorum", async () => {
   await browser.go(`${site.url}live.html#${released("38a71d5/link.txt")}`);
   // A later version may have another trace. The banner has this word in both cases.
   await find("#link-banner", "shared");
@@ -398,7 +403,7 @@ test("a link that 38a71d5 shared still shows its lost quorum", async () => {
   await find(".stage-sentence", "1 of 3 managers");
 });
 
-test("an exercise that d5602ce handed out can still be solved", async t => {
+always("an exercise that d5602ce handed out can still be solved", async t => {
   const own = await serve(files);
   t.after(own.close);
   await browser.go(`${own.url}live.html${released("d5602ce/exercise.txt")}`);
@@ -409,7 +414,7 @@ test("an exercise that d5602ce handed out can still be solved", async t => {
   await find("#task", "w2 was drained");
 });
 
-test("answers that were handed in with d5602ce show their lines and their result", async () => {
+always("answers that were handed in with d5602ce show their lines and their result", async () => {
   const [right, wrong] = released("d5602ce/answers.csv").match(/#.*/g);
   await browser.go(`${site.url}live.html${right}`);
   await find("#task", "Solved");
@@ -426,13 +431,13 @@ test("answers that were handed in with d5602ce show their lines and their result
   assert.doesNotMatch(await run(() => document.body.textContent), /is not this site's exercise/);
 });
 
-test("an answer that was handed in with 9950b02 shows its lines and its result", async () => {
+always("an answer that was handed in with 9950b02 shows its lines and its result", async () => {
   await browser.go(`${site.url}live.html${released("9950b02/answer.txt")}`);
   await find("#task", "Solved");
   await find("#output", "docker node update --availability active w2");
 });
 
-test("the lesson, the exercise and the free swarm that 9950b02 stored continue", async t => {
+always("the lesson, the exercise and the free swarm that 9950b02 stored continue", async t => {
   const own = await serve(files);
   t.after(own.close);
   await browser.go(own.url);
@@ -453,7 +458,7 @@ test("the lesson, the exercise and the free swarm that 9950b02 stored continue",
   await find(".stage-room", "no power");
 });
 
-test("the result of a lesson from d5602ce shows its guesses", async () => {
+always("the result of a lesson from d5602ce shows its guesses", async () => {
   await browser.go(`${site.url}quorum-loss.html${released("d5602ce/lesson-result.txt")}`);
   await find("#result-dialog", "The result of Student 1");
   await find("#result-dialog", "2 of 5 first guesses right");

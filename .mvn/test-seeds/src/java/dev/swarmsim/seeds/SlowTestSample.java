@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.lifecycle.LifecycleContext;
 import net.jqwik.api.lifecycle.PropagationMode;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.annotation.Testable;
 
 /**
- * Runs a fifth of the slow tests, if {@code -Dswarmsim.sample} is a number from 1 to 5. Maven
+ * Runs one sample of the slow tests, if {@code -Dswarmsim.sample} is a number from 1 to 15. Maven
  * compiles this class into the tests of each module.
  *
  * <p>The slow methods of a class go to the samples in turn, and so do the cases of a parameterized
@@ -32,7 +33,7 @@ import org.junit.platform.commons.annotation.Testable;
  */
 public final class SlowTestSample implements ExecutionCondition, SkipExecutionHook {
   private static final String OPTION = "swarmsim.sample";
-  private static final int SAMPLES = 5;
+  private static final int SAMPLES = 15;
 
   /** By these words, {@code scripts/test-results.awk} tells such a test from a skipped one. */
   private static final String REASON = "left to sample ";
@@ -69,7 +70,10 @@ public final class SlowTestSample implements ExecutionCondition, SkipExecutionHo
 
   private static Optional<String> reasonToLeaveOut(Method test, int caseIndex) {
     String chosen = System.getProperty(OPTION, "all");
-    if (!chosen.matches("all|[1-" + SAMPLES + "]")) {
+    if (!chosen.equals("all")
+        && IntStream.rangeClosed(1, SAMPLES)
+            .mapToObj(Integer::toString)
+            .noneMatch(chosen::equals)) {
       throw new IllegalArgumentException(
           "-D%s is \"%s\"; use a number from 1 to %d, or all".formatted(OPTION, chosen, SAMPLES));
     }

@@ -37,7 +37,6 @@ class ShippedScenariosTest {
     return ShippedScenarios.files().stream().map(file -> ScenarioTests.of(file, QUICK));
   }
 
-  /** With five seeds, each sample of the slow tests has every scenario once. */
   static Stream<Arguments> otherSeeds() {
     return ShippedScenarios.files().stream()
         .flatMap(file -> LongStream.rangeClosed(1, 5).mapToObj(seed -> Arguments.of(file, seed)));

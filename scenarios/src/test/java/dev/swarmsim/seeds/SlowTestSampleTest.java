@@ -9,6 +9,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.DynamicTest;
@@ -25,7 +26,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 /** Runs the classes at the end of this file in each sample, with the build's own hooks. */
 class SlowTestSampleTest {
   private static final String OPTION = "swarmsim.sample";
-  private static final List<String> SAMPLES = List.of("1", "2", "3", "4", "5");
+  private static final List<String> SAMPLES =
+      IntStream.rangeClosed(1, 15).mapToObj(Integer::toString).toList();
   private static final List<String> RAN = new ArrayList<>();
 
   private record Outcome(List<String> ran, List<String> failures) {}
@@ -38,7 +40,7 @@ class SlowTestSampleTest {
 
     for (String sample : SAMPLES) {
       List<String> part = run(sample, selectClass(tests)).ran();
-      assertEquals(full.size(), 5 * part.size(), part.toString());
+      assertTrue(part.size() <= Math.ceilDiv(full.size(), SAMPLES.size()), part.toString());
       together.addAll(part);
     }
 
@@ -72,11 +74,11 @@ class SlowTestSampleTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0", "6", "", "one"})
+  @ValueSource(strings = {"0", "16", "", "one"})
   void unknownSampleFailsInsteadOfRunningNothing(String sample) {
     List<String> failures = run(sample, selectClass(TenSeeds.class)).failures();
 
-    assertTrue(failures.getFirst().contains("use a number from 1 to 5"), failures.toString());
+    assertTrue(failures.getFirst().contains("use a number from 1 to 15"), failures.toString());
   }
 
   private static Outcome run(String sample, DiscoverySelector tests) {
