@@ -7,38 +7,29 @@ import dev.swarmsim.simulator.run.RunResult;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.run.explainer.Explainer;
 import dev.swarmsim.simulator.scenario.ScenarioException;
-import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * The cost of one large world with all checks, from boot. The benchmark scripts run this file with
- * the jar of any checkout, so it uses nothing but the simulator.
+ * The cost of one large world with all checks, from boot.
  *
- * @param cpuSeconds CPU time of the simulation thread and of the collector
  * @param allocatedBytes a measure of work that does not depend on the machine's speed
  */
-record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
+record GrowthRun(long allocatedBytes, String traceHash) {
   private static final String CREATE = "service create -d --constraint node.role==worker --name ";
 
   /** The workload after the swarm has formed. */
   enum Work {
     /** One service starts. */
     START,
-    /** Services of ten tasks each start. */
-    SERVICES,
     /** Global services start. */
     GLOBAL,
     /** A service starts on an overlay; then a drain, an election, scaling to half, and removal. */
     CHURN,
-    /** A service starts and is updated, a tenth at a time. */
-    UPDATE,
-    /** The same while explanations are collected, as in a served swarm. */
+    /** A service starts and is updated, while explanations are collected as in a served swarm. */
     EXPLAINED,
-    /** One service starts while a condition on it is evaluated after every event. */
-    WATCHED,
     /** One service starts; half of the workers are cut off, and return. */
     PARTITIONED,
     /** The same, after five faults that hit all workers, while a report is recorded. */
@@ -55,30 +46,12 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
      */
     NAMED,
     /** Standalone containers, each with a volume and a port, are run, listed and removed. */
-    STANDALONE,
-    /** On Kubernetes, a deployment starts, and two workers and the leader crash. */
-    PODS,
-    /** The same, while a condition on the counts of its pods is watched. */
-    COUNTED
-  }
-
-  /**
-   * Arguments: work, workers, tasks. Prints CPU seconds, allocated megabytes and the trace hash.
-   */
-  public static void main(String[] args) throws ScenarioException {
-    GrowthRun run =
-        measure(
-            Work.valueOf(args[0].toUpperCase(Locale.ROOT)),
-            Integer.parseInt(args[1]),
-            Integer.parseInt(args[2]));
-    System.out.printf(
-        Locale.ROOT, "%.1f %d %s%n", run.cpuSeconds, run.allocatedBytes >> 20, run.traceHash);
+    STANDALONE
   }
 
   static GrowthRun measure(Work work, int workers, int tasks) throws ScenarioException {
     var scenario = ScenarioRunner.reader().read("growth", scenario(work, workers, tasks));
     var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    double seconds = cpuSeconds(thread);
     long bytes = thread.getCurrentThreadAllocatedBytes();
     RunOptions options =
         switch (work) {
@@ -90,18 +63,7 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     if (!result.held()) {
       throw new IllegalStateException("the run failed: " + result.failure());
     }
-    return new GrowthRun(
-        cpuSeconds(thread) - seconds,
-        thread.getCurrentThreadAllocatedBytes() - bytes,
-        result.traceHash());
-  }
-
-  private static double cpuSeconds(ThreadMXBean thread) {
-    long collectedMillis =
-        ManagementFactory.getGarbageCollectorMXBeans().stream()
-            .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-            .sum();
-    return thread.getCurrentThreadCpuTime() / 1e9 + collectedMillis / 1e3;
+    return new GrowthRun(thread.getCurrentThreadAllocatedBytes() - bytes, result.traceHash());
   }
 
   private static String scenario(Work work, int workers, int tasks) {
@@ -109,13 +71,8 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
     var script = new Script(5 + workers / 200);
     switch (work) {
       case START -> start(script, tasks, "");
-      case WATCHED -> {
-        script.always = "running(web) <= " + tasks + " and pending(web) <= " + tasks;
-        start(script, tasks, "");
-      }
-      case SERVICES -> services(script, tasks / 10, "--replicas 10", 10);
       case GLOBAL -> services(script, tasks / workers, "--mode global", workers);
-      case UPDATE, EXPLAINED -> update(script, tasks);
+      case EXPLAINED -> update(script, tasks);
       case CHURN -> churn(script, tasks);
       case PARTITIONED -> partition(script, workers, tasks);
       case REPORTED -> {
@@ -138,31 +95,8 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
       case AWAITED -> script.each(tasks, "m2", "service create --name web# nginx");
       case NAMED -> named(script, tasks);
       case STANDALONE -> standalone(script, tasks);
-      case PODS, COUNTED -> {
-        return pods(workers, tasks, work == Work.COUNTED);
-      }
     }
     return script.text(workers);
-  }
-
-  private static String pods(int workers, int pods, boolean counted) {
-    String text =
-        """
-        scenario: 1
-        name: growth
-        cluster: {orchestrator: kubernetes, control-planes: 3, workers: %d}
-        steps:
-          - {at: 1m, kubectl: create deployment web --image nginx --replicas %d}
-          - {at: 3m, id: loss, crash: [w1, w2, leader]}
-        ends: 12m
-        """
-            .formatted(workers, pods);
-    String whole =
-        "running(web) == %d and updated(web) == ready(web) and ready(web) == replicas(web) and pending(web) == 0"
-            .formatted(pods);
-    return counted
-        ? text + "expect: {settles: [{after: loss, within: 8m, that: " + whole + "}]}"
-        : text;
   }
 
   private static void start(Script script, int tasks, String options) {
@@ -234,7 +168,6 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
 
     private final StringBuilder steps = new StringBuilder();
     private final StringBuilder expectations = new StringBuilder();
-    private String always = "";
     private int second;
 
     Script(int second) {
@@ -279,7 +212,6 @@ record GrowthRun(double cpuSeconds, long allocatedBytes, String traceHash) {
           "ends: " + second + "s",
           "steps:" + steps,
           "expect:",
-          always.isEmpty() ? "" : "  always: [{that: '" + always + "'}]",
           "  at:" + (expectations.isEmpty() ? " []" : expectations));
     }
   }
