@@ -35,7 +35,7 @@ launcher=
 case $work in
   undecided) tuning="$short $huge_pages" launcher=-Dswarmsim.launcher=$0 ;;
   fuzz | cause) tuning="$search -XX:CICompilerCount=6" ;;
-  shrink | survive | sweep) tuning=$search ;;
+  reboots | shrink | survive | sweep) tuning=$search ;;
   quorum | serve) tuning= ;;
   run | report) tuning="$short $huge_pages" ;;
   *) tuning=$short ;;

@@ -123,7 +123,7 @@ def type_lines(case: Case, server: Server) -> None:
     swarm = ["docker node ls", "docker service ls", "docker service ps web0"]
     kubernetes = ["kubectl get nodes", "kubectl get pods -o wide", "kubectl describe deployment web0"]
     for line in 10 * (swarm if case.is_swarm else kubernetes):
-        server.request("POST", "/shell?on=m1", line)
+        server.request("POST", f"/shell?on={case.either('m1', 'cp1')}", line)
     server.request("POST", "/pause")
 
 

@@ -223,12 +223,14 @@ public final class KubeRehearsal extends SteppedRun<KubeRehearsal> {
         return Optional.of(
             result -> probe.rejections().created(request, result, probe.software().nowNanos()));
       }
-      // The API server creates the default roles when kubectl first needs one.
-      boolean isDefaultRole =
-          CustomResources.ROLES.contains(request.kind())
-              && request.verb() == ApiRequest.Verb.CREATE
-              && !request.isFromUser();
-      if (request == internal || isDefaultRole || request.isRead() || open().isEmpty()) {
+      // The API server creates the default roles when kubectl first needs one, and deletes the
+      // events that have expired.
+      boolean isOfServer =
+          !request.isFromUser()
+              && (request.kind() == ApiKind.EVENT
+                  || (CustomResources.ROLES.contains(request.kind())
+                      && request.verb() == ApiRequest.Verb.CREATE));
+      if (request == internal || isOfServer || request.isRead() || open().isEmpty()) {
         return Optional.empty();
       }
       Tree before = probe.objects().find(request.kind(), request.key()).orElse(Tree.EMPTY);

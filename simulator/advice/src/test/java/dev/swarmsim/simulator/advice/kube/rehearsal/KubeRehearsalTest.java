@@ -12,6 +12,7 @@ import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.ScenarioRunner;
 import dev.swarmsim.simulator.runner.meter.Period;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class KubeRehearsalTest {
@@ -55,6 +56,15 @@ class KubeRehearsalTest {
     assertEquals(1, watch.impact(WEB).after());
     // A lease is up to 10 s old, 50 s of grace follow, and pods tolerate 300 s.
     assertEquals(352.0, (double) Prose.seconds(watch.impact(WEB).gapNanos()), 13.0);
+  }
+
+  @Test
+  void expiryOfEventsIsNoWriteOfTheUser() {
+    KubeRehearsal run =
+        TestClusters.open(TestClusters.cluster(TestClusters.deployment("web", 1, "100m", "")));
+    WorkloadWatch watch = run.watch();
+    run.skipOrPass(TimeUnit.MINUTES.toNanos(70));
+    assertEquals(List.of(), watch.writes());
   }
 
   private static List<String> blockers(KubeRehearsal run, String node) {
