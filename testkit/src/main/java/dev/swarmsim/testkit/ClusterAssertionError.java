@@ -21,7 +21,7 @@ final class ClusterAssertionError extends AssertionError {
    * @param report the lines below the headline
    */
   ClusterAssertionError(String headline, List<String> report, boolean inProperty) {
-    super(inProperty ? headline : headline + indented(report));
+    super(headline + indented(inProperty ? List.of("the stack trace has the report") : report));
     this.headline = headline;
     this.report = report;
     this.inProperty = inProperty;

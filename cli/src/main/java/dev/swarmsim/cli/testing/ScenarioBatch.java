@@ -168,11 +168,13 @@ final class ScenarioBatch {
     RunResult result = simulator.run(scenario, watched, log);
     long wallNanos = System.nanoTime() - beganNanos;
     printed.ifPresent(RunLog::end);
-    if (result.held()
-        && options.untilNanos().isEmpty()
-        && ExerciseAttack.appliesTo(scenario)
-        && ((single && verbose) || result.seed() != scenario.seed() || !isShipped(scenario))) {
-      result = attack(scenario, result, printsLog ? lines : _ -> {});
+    if (result.held() && options.untilNanos().isEmpty() && ExerciseAttack.appliesTo(scenario)) {
+      if ((single && verbose) || result.seed() != scenario.seed() || !isShipped(scenario)) {
+        result = attack(scenario, result, printsLog ? lines : _ -> {});
+      } else if (printsLog) {
+        lines.accept("");
+        lines.accept("add -v to try the solution together with the damages of a careless repair");
+      }
     }
     tables.forEach(new TextReport(paint, lines)::table);
     // A failure that the scenario expects is explained only in the log and the HTML report.
