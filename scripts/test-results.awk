@@ -18,7 +18,7 @@ function attribute(name,    value) {
 FNR == 1 { quoted = failing = 0 }
 !quoted && /^ *<testcase / { tests++; failing = 0; class = attribute("classname"); tests_of[class]++; test = class " " attribute("name") }
 # SlowTestSample gives this reason.
-!quoted && /^ *<skipped message="left to sample [0-9]"/ { left_out++; left_out_of[class]++; next }
+!quoted && /^ *<skipped message="left to sample [0-9]+"/ { left_out++; left_out_of[class]++; next }
 !quoted && /^ *<skipped/ { skipped++; if (list == "skipped") print test ": " attribute("message") }
 !quoted && !list && /^ *<(failure|error)[ >\/]/ { failed++; failing = 1; print "\nFAILED " test }
 

@@ -84,7 +84,7 @@ class TestScriptTest {
         "\n<testcase name=\"a\" classname=\"ATest\">\n<skipped message=\"%s\"/>\n</testcase>";
     String cases =
         PASSED
-            + notRun.replace("%s", "left to sample 2").repeat(2)
+            + notRun.replace("%s", "left to sample 12").repeat(2)
             + notRun.replace("%s", "no docker");
 
     String output = run(reports("a", cases), 0);
