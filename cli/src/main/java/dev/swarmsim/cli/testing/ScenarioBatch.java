@@ -173,7 +173,7 @@ final class ScenarioBatch {
         result = attack(scenario, result, printsLog ? lines : _ -> {});
       } else if (printsLog) {
         lines.accept("");
-        lines.accept("add -v to try the solution together with the damages of a careless repair");
+        lines.accept("not tried: whether the goals notice a careless repair; add -v for that");
       }
     }
     tables.forEach(new TextReport(paint, lines)::table);
