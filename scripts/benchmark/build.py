@@ -50,7 +50,9 @@ class Build:
         self.launcher = checkout / "swarmsim"
         self.scratch = scratch
         scratch.mkdir()
-        subprocess.run([self.launcher, "version"], check=True, stdout=subprocess.DEVNULL)
+        # The launcher prepares the start of a served Kubernetes separately.
+        for line in (["version"], ["serve", "--orchestrator", "kubernetes", "--help"]):
+            subprocess.run([self.launcher, *line], check=True, stdout=subprocess.DEVNULL)
         self.jdk = Path(subprocess.check_output([self.launcher], env=os.environ | {"SWARMSIM_PRINT_JDK": "1"}, text=True).strip())
 
     @cached_property

@@ -3,7 +3,7 @@ package dev.swarmsim.testkit;
 import static dev.swarmsim.testkit.Failures.assertContains;
 import static dev.swarmsim.testkit.Failures.assertReproduces;
 import static dev.swarmsim.testkit.Failures.message;
-import static dev.swarmsim.testkit.Failures.warnings;
+import static dev.swarmsim.testkit.StandardError.warnings;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;

@@ -5,15 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.scenario.ScenarioSpec;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.function.Executable;
 
-/** Reads what the testkit reports: messages, warnings and scenario files. */
+/** Reads what the testkit reports: messages and scenario files. */
 final class Failures {
   private static final Pattern FILE = Pattern.compile("scenario: (.*\\.yaml)");
 
@@ -40,17 +37,5 @@ final class Failures {
     assertThrows(
         AssertionError.class, () -> ScenarioTests.assertHolds(scenario, RunOptions.DEFAULT));
     return scenario;
-  }
-
-  static String warnings(Runnable test) {
-    PrintStream original = System.err;
-    var printed = new ByteArrayOutputStream();
-    System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
-    try {
-      test.run();
-    } finally {
-      System.setErr(original);
-    }
-    return printed.toString(StandardCharsets.UTF_8);
   }
 }

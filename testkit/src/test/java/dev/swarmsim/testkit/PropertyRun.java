@@ -60,7 +60,8 @@ final class PropertyRun implements TestExecutionListener {
             .build();
     var run = new PropertyRun(seed, shrinking);
     CURRENT.set(run);
-    run.printed.append(Failures.warnings(() -> LauncherFactory.create().execute(request, run)));
+    run.printed.append(
+        StandardError.warnings(() -> LauncherFactory.create().execute(request, run)));
     CURRENT.remove();
     return run;
   }
