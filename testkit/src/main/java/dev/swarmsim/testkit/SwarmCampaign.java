@@ -114,7 +114,7 @@ public final class SwarmCampaign {
       return new Shrinker(
               new WorldTrial(ScenarioRunner::run, options),
               from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
-              (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
+              (from, workers) -> FailureExplainer.keptSteps(from, options, workers),
               ScenarioRunner.reader(),
               new OrderedExecutor(threads, jobs, deadline),
               _ -> {})

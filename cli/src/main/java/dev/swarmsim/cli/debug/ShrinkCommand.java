@@ -79,7 +79,7 @@ public final class ShrinkCommand extends CliCommand {
           new Shrinker(
               new WorldTrial(simulator::run, options),
               from -> ResolvedScenarios.of(from, simulator::run, options),
-              (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
+              (from, workers) -> FailureExplainer.keptSteps(from, options, workers),
               simulator.reader(),
               pool.workers(),
               progress ->

@@ -13,6 +13,7 @@ import dev.swarmsim.simulator.runner.cause.FailureExplanation.Since;
 import dev.swarmsim.simulator.runner.diagnosis.ReasonWatch;
 import dev.swarmsim.simulator.runner.generate.ScenarioGenerator;
 import dev.swarmsim.simulator.runner.shrink.KeptSteps;
+import dev.swarmsim.simulator.runner.shrink.OrderedExecutor;
 import dev.swarmsim.simulator.runner.verdict.RunVerdict;
 import dev.swarmsim.simulator.runner.verdict.ScenarioRun;
 import dev.swarmsim.simulator.scenario.Claim;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -66,7 +66,7 @@ public final class FailureExplainer implements Observer {
         given,
         options,
         result,
-        new Reruns(result, Reruns.MAX_EVENTS, () -> false),
+        new Reruns(result, Reruns.MAX_EVENTS, Optional.empty()),
         Integer.MAX_VALUE);
   }
 
@@ -75,12 +75,12 @@ public final class FailureExplainer implements Observer {
    * longer than an explanation.
    *
    * @param scenario without random choices
-   * @param stopped ends the search early
+   * @param workers run variants concurrently; their deadline ends the search early
    */
   public static KeptSteps keptSteps(
-      ScenarioSpec scenario, RunOptions options, BooleanSupplier stopped) {
+      ScenarioSpec scenario, RunOptions options, OrderedExecutor workers) {
     RunResult result = ScenarioRunner.run(scenario, options.unwatched().withSeed(scenario.seed()));
-    var reruns = new Reruns(result, SHRINK_FACTOR * Reruns.MAX_EVENTS, stopped);
+    var reruns = new Reruns(result, SHRINK_FACTOR * Reruns.MAX_EVENTS, Optional.of(workers));
     for (FailureExplanation first : explain(scenario, options, result, reruns, 1)) {
       NeededSteps needed = first.needed();
       List<Set<Integer>> groups =

@@ -5,6 +5,7 @@ import dev.swarmsim.simulator.run.Reroll;
 import dev.swarmsim.simulator.run.RunOptions;
 import dev.swarmsim.simulator.run.reason.FailureReason;
 import dev.swarmsim.simulator.runner.cause.NeededSteps.Finding;
+import dev.swarmsim.simulator.runner.cause.Reruns.Variant;
 import dev.swarmsim.simulator.runner.shrink.DeltaDebugging;
 import dev.swarmsim.simulator.scenario.Action;
 import dev.swarmsim.simulator.scenario.Fault;
@@ -148,13 +149,18 @@ final class StepSearch {
   /** Returns the commands without which the check has its subject and passes, latest first. */
   private List<Step> neededCommands(List<Step> bystanders) {
     var needed = new ArrayList<Step>();
-    for (Step command : commands.reversed()) {
-      if (!reruns.isHalfSpent()
-          && helps(command, bystanders)
-          && !without(List.of(command)).lacksSubjectOf(failure.check())) {
-        needed.add(command);
-      }
-    }
+    var _ =
+        reruns.anyOf(
+            commands.reversed(),
+            command -> variantWithout(plus(bystanders, List.of(command))),
+            (command, run) -> {
+              known.computeIfAbsent(Set.copyOf(plus(bystanders, List.of(command))), _ -> run.get());
+              if (helps(command, bystanders)
+                  && !without(List.of(command)).lacksSubjectOf(failure.check())) {
+                needed.add(command);
+              }
+              return false;
+            });
     return needed;
   }
 
@@ -169,20 +175,17 @@ final class StepSearch {
     List<Step> kept = minus(scenario.steps(), plus(removed, laterFaults));
     ScenarioSpec resolved =
         scenario.but().steps(kept.stream().map(this::resolved).toList()).build();
-    for (int salt = 1; salt <= CONTINUATIONS && !reruns.isHalfSpent(); salt++) {
-      RunOptions other = pastFailure().rerolled(new Reroll(fromNanos, salt));
-      if (failsAlike(reruns.run(resolved, other), failure)) {
-        return true;
-      }
-    }
-    return false;
+    return reruns.anyOf(
+        IntStream.rangeClosed(1, CONTINUATIONS).boxed().toList(),
+        salt -> new Variant(resolved, pastFailure().rerolled(new Reroll(fromNanos, salt))),
+        (_, run) -> failsAlike(run.get(), failure));
   }
 
   /** Runs the whole scenario without the steps, so that the finding claims only what was seen. */
   private NeededSteps confirmed(List<Step> steps, boolean together) {
     var findings = EnumSet.of(Finding.RUN_PASSES);
     for (List<Step> removed : together ? List.of(steps) : steps.stream().map(List::of).toList()) {
-      Reruns.Rerun whole = reruns.run(lacking(removed), options);
+      Reruns.Rerun whole = reruns.run(new Variant(lacking(removed), options));
       if (!whole.held() && whole.failures().isEmpty() && whole.passes(failure.check())) {
         findings.add(Finding.NOTHING_FAILS);
       } else if (!whole.held()) {
@@ -219,8 +222,11 @@ final class StepSearch {
   }
 
   private Reruns.Rerun without(List<Step> removed) {
-    return known.computeIfAbsent(
-        Set.copyOf(removed), _ -> reruns.run(lacking(plus(removed, laterFaults)), pastFailure()));
+    return known.computeIfAbsent(Set.copyOf(removed), _ -> reruns.run(variantWithout(removed)));
+  }
+
+  private Variant variantWithout(List<Step> removed) {
+    return new Variant(lacking(plus(removed, laterFaults)), pastFailure());
   }
 
   private RunOptions pastFailure() {

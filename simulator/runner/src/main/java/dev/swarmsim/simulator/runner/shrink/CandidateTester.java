@@ -80,7 +80,7 @@ final class CandidateTester {
    * must fail, and pass without those steps.
    */
   void keepCause(KeptSteps.Search search) {
-    KeptSteps found = search.in(best(), this::timedOut);
+    KeptSteps found = search.in(best(), workers);
     kept = keepsCause(best, found) ? found : KeptSteps.NONE;
   }
 

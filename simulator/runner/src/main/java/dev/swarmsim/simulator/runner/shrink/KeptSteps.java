@@ -5,7 +5,6 @@ import dev.swarmsim.simulator.scenario.ScenarioSpec;
 import dev.swarmsim.simulator.scenario.Step;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -25,9 +24,9 @@ public record KeptSteps(List<Set<Integer>> groups, boolean nothingElseFails) {
      * Runs the scenario, also without some of its steps.
      *
      * @param scenario without random choices, and with a line of its own for each step
-     * @param stopped ends the search early
+     * @param workers run variants concurrently; their deadline ends the search early
      */
-    KeptSteps in(ScenarioSpec scenario, BooleanSupplier stopped);
+    KeptSteps in(ScenarioSpec scenario, OrderedExecutor workers);
   }
 
   /** Returns all faults as one group, for a failure whose steps are not known. */

@@ -198,7 +198,7 @@ class HiddenCausesTest {
       return new Shrinker(
               new WorldTrial(ScenarioRunner::run, RunOptions.DEFAULT),
               from -> ResolvedScenarios.of(from, ScenarioRunner::run, RunOptions.DEFAULT),
-              (from, stopped) -> FailureExplainer.keptSteps(from, RunOptions.DEFAULT, stopped),
+              (from, workers) -> FailureExplainer.keptSteps(from, RunOptions.DEFAULT, workers),
               ScenarioRunner.reader(),
               new OrderedExecutor(thread, 1, ShrinkDeadline.after(() -> 0, 1, () -> false)),
               _ -> {})

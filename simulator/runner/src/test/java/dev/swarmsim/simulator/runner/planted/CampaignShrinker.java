@@ -71,7 +71,7 @@ public final class CampaignShrinker implements BiFunction<Long, Long, List<Strin
     return new Shrinker(
             new WorldTrial(ScenarioRunner::run, options),
             from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
-            (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
+            (from, workers) -> FailureExplainer.keptSteps(from, options, workers),
             ScenarioRunner.reader(),
             new OrderedExecutor(pool, JOBS, limit),
             _ -> {})

@@ -95,7 +95,7 @@ class ShrinkPlantedBugsTest {
     return new Shrinker(
             counted,
             from -> ResolvedScenarios.of(from, ScenarioRunner::run, options),
-            (from, stopped) -> FailureExplainer.keptSteps(from, options, stopped),
+            (from, _) -> FailureExplainer.keptSteps(from, options, workers),
             ScenarioRunner.reader(),
             workers,
             _ -> {})

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SameReasonTest {
   private static final KeptSteps.Search SEARCH =
-      (from, stopped) -> FailureExplainer.keptSteps(from, RunOptions.DEFAULT, stopped);
+      (from, workers) -> FailureExplainer.keptSteps(from, RunOptions.DEFAULT, workers);
 
   @Test
   void lostQuorumDoesNotStandInForAnElection() {
